@@ -153,7 +153,7 @@ export function placeItemLabels(
   // The outermost points come first, because names in the middle have to avoid them anyway.
   const outermostFirst = points
     .map((point, index) => ({ point, at: index, way: Math.hypot(point.x - middle.x, point.y - middle.y) }))
-    .toSorted((b, a) => a.way - b.way);
+    .toSorted((a, b) => b.way - a.way);
   // The later rounds move names that are in the way of others.
   for (const { point, at } of [...outermostFirst, ...outermostFirst, ...outermostFirst]) {
     boxByIndex.delete(at);

@@ -29,16 +29,16 @@ interface StartupScreen {
 function createElement<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   className: string,
-  ...inside: readonly (Element | string)[]
+  ...children: readonly (Element | string)[]
 ): HTMLElementTagNameMap[Name] {
   const element = document.createElement(name);
   element.className = className;
-  element.append(...inside);
+  element.append(...children);
   return element;
 }
 
-function button(className: string, words: string, onPress: () => void): HTMLButtonElement {
-  const element = createElement("button", className, words);
+function button(className: string, text: string, onPress: () => void): HTMLButtonElement {
+  const element = createElement("button", className, text);
   element.type = "button";
   element.addEventListener("click", onPress);
   return element;
@@ -76,7 +76,7 @@ function createOpeningText(): HTMLElement {
 export function showStartupScreen(root: HTMLElement, frames: FrameSource): StartupScreen {
   const isDark = matchMedia("(prefers-color-scheme: dark)").matches;
   document.documentElement.dataset.theme = isDark ? "dark" : "light";
-  const { all, panel, foot: isFootOpen } = getInitialPanels(location);
+  const { all, panel, foot: isTimelineOpen } = getInitialPanels(location);
   const scope = all ? "all" : "plain";
   const plane = createElement("div", "stage-plane");
   const surface = createElement("div", "stage-figure");
@@ -84,24 +84,30 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   plane.append(surface, canvas);
   const field = createElement("div", "stage", createElement("div", "stage-window", plane));
   field.inert = true;
-  const words = createOpeningText();
+  const openingText = createOpeningText();
   // The legend is empty, but reserves its row.
-  const cells = createElement("div", "app-stage", words, field, ...(all ? [createElement("div", "stage-legend")] : []));
+  const cells = createElement(
+    "div",
+    "app-stage",
+    openingText,
+    field,
+    ...(all ? [createElement("div", "stage-legend")] : []),
+  );
   cells.dataset.picture = "stage";
   const stage = createElement("div", "app-middle", cells);
   const note = createElement("p", "first-picture-note", "The cluster is running. Loading the controls…");
   note.setAttribute("role", "status");
-  const foot = createElement("div", "foot");
-  foot.dataset.open = String(isFootOpen);
-  const time = createElement("div", "app-time", foot);
+  const footer = createElement("div", "foot");
+  footer.dataset.open = String(isTimelineOpen);
+  const time = createElement("div", "app-time", footer);
   const page = createElement("main", "app", createElement("div", "app-bar", note), stage, time);
-  Object.assign(page.dataset, { words: "large", timeline: String(isFootOpen), boot: "picture" });
+  Object.assign(page.dataset, { words: "large", timeline: String(isTimelineOpen), boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
     page.dataset.panel = "shared";
     cells.append(createElement("div", "app-side"));
   }
-  const stopFitting = keepTextFitted(words);
+  const stopFitting = keepTextFitted(openingText);
   const painter = new StagePainter({
     elements: { field, plane, surface, canvas },
     frames,

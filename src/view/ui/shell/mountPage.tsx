@@ -12,9 +12,9 @@ import "./app.css";
 
 /** Loads the page again without its query, which may have caused the problem. */
 function tryAgain(): void {
-  const plain = stripContentParams(location.href);
-  if (plain === location.href) location.reload();
-  else location.assign(plain);
+  const baseUrl = stripContentParams(location.href);
+  if (baseUrl === location.href) location.reload();
+  else location.assign(baseUrl);
 }
 
 interface StartupFailure {

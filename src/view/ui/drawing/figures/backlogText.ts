@@ -14,16 +14,16 @@ export function hasQueueLine({ isTerse, backlogLines }: CardSpace): boolean {
   return backlogLines === 2 && !isTerse;
 }
 
-/** `late` is the formatted lag, or empty unless the lag is long. A terse card fits one fact on each line. */
+/** `lagText` is the formatted lag, or empty unless the lag is long. A terse card fits one fact on each line. */
 export function arrangeBacklog(
   title: readonly TextSpan[],
-  late: string,
+  lagText: string,
   queue: TextSpan,
   space: CardSpace,
 ): Pick<CardText, "title" | "backlog"> {
   const { isTerse, backlogLines, textSize } = space;
-  if (late === "") return backlogLines > 0 ? { title, backlog: [queue] } : { title: [...title, queue] };
-  const lag: TextSpan = { text: `lag ${late}`, look: "stage-badge" };
+  if (lagText === "") return backlogLines > 0 ? { title, backlog: [queue] } : { title: [...title, queue] };
+  const lag: TextSpan = { text: `lag ${lagText}`, look: "stage-badge" };
   if (hasQueueLine(space)) return { title, backlog: [queue, lag] };
   if (isTerse && backlogLines === 0) return { title: [lag, queue] };
   const hasQueue = queue.text !== "";

@@ -28,22 +28,22 @@ export const MAX_PIXEL_RATIO = 3;
 export class CanvasSurface {
   readonly #element: HTMLElement;
   readonly #options: SurfaceOptions;
-  readonly #ended = new AbortController();
+  readonly #lifetime = new AbortController();
   readonly #observers: readonly { disconnect(): void }[];
   #now: Conditions;
 
   constructor(element: HTMLElement, repaint: () => void, options: SurfaceOptions = {}) {
     this.#element = element;
     this.#options = options;
-    this.#now = this.#read();
-    const { signal } = this.#ended;
+    this.#now = this.#readConditions();
+    const { signal } = this.#lifetime;
     const changed = () => {
       if (signal.aborted) return;
-      this.#now = this.#read();
+      this.#now = this.#readConditions();
       repaint();
     };
     const sizes = new ResizeObserver(changed);
-    for (const one of [element, ...(options.around ?? [])]) sizes.observe(one);
+    for (const target of [element, ...(options.around ?? [])]) sizes.observe(target);
     const root = new MutationObserver(changed);
     root.observe(document.documentElement, { attributeFilter: ["data-theme", "data-presenter", "data-projector"] });
     this.#observers = [sizes, root];
@@ -73,11 +73,11 @@ export class CanvasSurface {
   }
 
   destroy(): void {
-    this.#ended.abort();
+    this.#lifetime.abort();
     for (const observer of this.#observers) observer.disconnect();
   }
 
-  #read(): Conditions {
+  #readConditions(): Conditions {
     const { usual = { width: 0, height: 0 }, mostResolution = MAX_PIXEL_RATIO } = this.#options;
     const { clientWidth, clientHeight } = this.#element;
     return {
@@ -126,8 +126,8 @@ const paths = new Map<string, Path2D>();
 
 /** Returns a cached `Path2D` for SVG path data. */
 export function canvasPath(d: string): Path2D {
-  const known = paths.get(d);
-  if (known !== undefined) return known;
+  const cached = paths.get(d);
+  if (cached !== undefined) return cached;
   const path = new Path2D(d);
   paths.set(d, path);
   return path;

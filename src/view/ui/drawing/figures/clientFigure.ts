@@ -48,8 +48,8 @@ export interface ClientSummary extends Outcome {
  */
 function mainRequest({ last, openWrite }: ClientFrame): OperationFrame | undefined {
   const isWrite = last?.what === "put" || last?.what === "delete";
-  const isNews = isWrite && openWrite !== undefined && (last.endedAt ?? 0) >= openWrite.askedAt;
-  return isNews ? last : (openWrite ?? last);
+  const isNewer = isWrite && openWrite !== undefined && (last.endedAt ?? 0) >= openWrite.askedAt;
+  return isNewer ? last : (openWrite ?? last);
 }
 
 /**
@@ -61,20 +61,20 @@ export function summariseClient(
   redirectedBy: string | undefined,
   clientTimeout: Micros,
 ): ClientSummary {
-  const missed = describeMissedWrite(client);
-  const last = missed === undefined ? mainRequest(client) : client.last;
+  const missedWrite = describeMissedWrite(client);
+  const last = missedWrite === undefined ? mainRequest(client) : client.last;
   if (last === undefined) return { what: "", words: "", sign: "none" };
-  const what = last.id === "" || last.what === "search" ? last.what : `${last.what} ${last.id}`;
-  const told = missed ?? outcome(last, redirectedBy, clientTimeout);
-  return { what, ...told };
+  const operation = last.id === "" || last.what === "search" ? last.what : `${last.what} ${last.id}`;
+  const result = missedWrite ?? outcome(last, redirectedBy, clientTimeout);
+  return { what: operation, ...result };
 }
 
 /** Describes a response that does not reflect the client's own acknowledged write. */
 export function describeMissedWrite({ last, missed }: ClientFrame): Outcome | undefined {
   const isAnswer = last?.outcome === "answered" || last?.outcome === "empty";
   if (missed === undefined || !isAnswer) return undefined;
-  const found = missed.deleted ? "missed its delete" : "missed its write";
-  return { words: `${found} from ${formatDuration(missed.age)} ago`, brief: found, sign: "warning" };
+  const missedText = missed.deleted ? "missed its delete" : "missed its write";
+  return { words: `${missedText} from ${formatDuration(missed.age)} ago`, brief: missedText, sign: "warning" };
 }
 
 function outcome(
@@ -82,18 +82,18 @@ function outcome(
   redirectedBy: string | undefined,
   timeout: Micros,
 ): Outcome {
-  const by = shownName(target);
-  const took = endedAt === undefined ? "" : ` in ${formatDuration(micros(Math.max(0, endedAt - askedAt)))}`;
+  const targetName = shownName(target);
+  const durationText = endedAt === undefined ? "" : ` in ${formatDuration(micros(Math.max(0, endedAt - askedAt)))}`;
   switch (kind) {
     case "open":
       if (redirectedBy !== undefined) return { words: `redirected by ${redirectedBy}`, sign: "redirected" };
-      return { words: `waiting for ${by}`, sign: "open" };
+      return { words: `waiting for ${targetName}`, sign: "open" };
     case "acknowledged":
-      return { words: `acknowledged${took}`, sign: "good" };
+      return { words: `acknowledged${durationText}`, sign: "good" };
     case "answered":
-      return { words: `${by} answered${took}`, sign: "good" };
+      return { words: `${targetName} answered${durationText}`, sign: "good" };
     case "empty":
-      return { words: `${by} found nothing`, sign: "empty" };
+      return { words: `${targetName} found nothing`, sign: "empty" };
     case "unknown":
       return { words: `no reply in ${formatDuration(timeout)}: unknown`, sign: "unknown" };
     case "failed":
@@ -120,20 +120,24 @@ const TEXT_UPDATE_INTERVAL_MS = 700;
 export function createClientFigure(parent: Element, clientId: ClientFrame["clientId"]) {
   const element = appendHtml(parent, "div", "stage-client", { ...MENU_BUTTON_ATTRIBUTES, "data-client": clientId });
   // The client's accessible name already has the same information.
-  const seen = { "aria-hidden": "true" };
-  const name = appendHtml(element, "span", "bold", seen);
-  const open = appendHtml(element, "span", "quiet small", seen);
-  const words = appendHtml(element, "span", "stage-client-words small", seen);
-  const what = appendHtml(words, "span", "faint");
-  const outcome = appendHtml(words, "span", "");
+  const ariaHidden = { "aria-hidden": "true" };
+  const name = appendHtml(element, "span", "bold", ariaHidden);
+  const open = appendHtml(element, "span", "quiet small", ariaHidden);
+  const caption = appendHtml(element, "span", "stage-client-words small", ariaHidden);
+  const operationSpan = appendHtml(caption, "span", "faint");
+  const outcome = appendHtml(caption, "span", "");
   // Speech input matches the visible words against the accessible name, so they must not run together.
-  for (const part of [name, open, what]) part.after(" ");
-  const sign = appendSvg(element, "svg", "stage-sign", { ...seen, viewBox: "-9 -9 18 18", "stroke-linecap": "round" });
-  const signPath = appendSvg(sign, "path", "", { "stroke-width": 1.8 });
+  for (const part of [name, open, operationSpan]) part.after(" ");
+  const icon = appendSvg(element, "svg", "stage-sign", {
+    ...ariaHidden,
+    viewBox: "-9 -9 18 18",
+    "stroke-linecap": "round",
+  });
+  const signPath = appendSvg(icon, "path", "", { "stroke-width": 1.8 });
   let isPlaced = false;
-  let isPlain = false;
+  let isPlainDetail = false;
   let isBrief = false;
-  let wordedAt = Number.NEGATIVE_INFINITY;
+  let textUpdatedAt = Number.NEGATIVE_INFINITY;
 
   const place = ({ pill, label, align, touch }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
     isPlaced = true;
@@ -142,11 +146,11 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeStyle(element, "transform", `translate(${Math.round(pill.x)}px, ${Math.round(pill.y)}px)`);
     writeStyle(element, "--touch", `${touch}px`);
     writeBox(element, { width: pill.width, height: pill.height });
-    isPlain = sizes.detail === "plain";
+    isPlainDetail = sizes.detail === "plain";
     const hasFullName = pill.width >= CLIENT_NAME_WIDTHS.small;
     const isSmall = pill.height < MIN_HEIGHTS.name || (hasFullName && pill.width < CLIENT_NAME_WIDTHS.normal);
     isBrief = label === undefined && sizes.copy === undefined;
-    wordedAt = Number.NEGATIVE_INFINITY;
+    textUpdatedAt = Number.NEGATIVE_INFINITY;
     const box = label ?? spareLabels?.get(clientId);
     writeAttributes(element, {
       "data-words": isBrief || box === undefined ? "asked" : sizes.copy ? "followed" : "always",
@@ -154,10 +158,10 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
       "data-align": align,
       "data-small": isSmall ? "" : undefined,
     });
-    writeBox(words, box ? { ...box, x: box.x - pill.x, y: box.y - pill.y } : {});
-    writeStyle(words, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
+    writeBox(caption, box ? { ...box, x: box.x - pill.x, y: box.y - pill.y } : {});
+    writeStyle(caption, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
     setVisible(name, pill.height >= MIN_HEIGHTS.smallName);
-    setVisible(open, !isPlain && pill.height >= MIN_HEIGHTS.open);
+    setVisible(open, !isPlainDetail && pill.height >= MIN_HEIGHTS.open);
     writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
   };
 
@@ -165,20 +169,20 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     if (!isPlaced) return;
     writeAttribute(element, "data-selected", isSelected ? "" : undefined);
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
-    if (!isUnhurried && realNow - wordedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= wordedAt) return;
-    wordedAt = realNow;
+    if (!isUnhurried && realNow - textUpdatedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= textUpdatedAt) return;
+    textUpdatedAt = realNow;
     const count = `${client.open} active`;
     const request = story.what === "" ? [] : [[story.what, story.words].filter(Boolean).join(": ")];
     // The name begins with the visible text.
     const facts = open.hidden ? [...request, count] : [count, ...request];
     writeText(open, count);
     writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
-    writeText(what, isBrief ? "" : story.what);
+    writeText(operationSpan, isBrief ? "" : story.what);
     writeText(outcome, isBrief ? (story.brief ?? "") : story.words);
-    setVisible(words, isBrief ? story.brief !== undefined : story.what !== "");
+    setVisible(caption, isBrief ? story.brief !== undefined : story.what !== "");
     writeAttribute(element, "data-sign", story.sign);
     // A tick only means that a reply arrived, but beside stale results it would read as "correct".
-    setVisible(sign, story.sign !== "none" && !(isPlain && story.sign === "good"));
+    setVisible(icon, story.sign !== "none" && !(isPlainDetail && story.sign === "good"));
     writeAttribute(signPath, "d", STATUS_ICONS[story.sign]);
   };
 

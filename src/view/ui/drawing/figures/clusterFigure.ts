@@ -94,17 +94,17 @@ export class ClusterFigure {
   readonly #regions: ReturnType<typeof createRegionFigure> | undefined;
   readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
   readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
-  readonly #wall: ReturnType<typeof createPartitionFigure> | undefined;
-  readonly #healed: ReturnType<typeof createPartitionFigure> | undefined;
+  readonly #partitionFigure: ReturnType<typeof createPartitionFigure> | undefined;
+  readonly #healedFigure: ReturnType<typeof createPartitionFigure> | undefined;
   readonly #messages: MessageFigure;
   readonly #traffic = new TrafficEstimator();
   readonly #links: FigureSet<LinkLayout, ReturnType<typeof createLinkFigure>>;
   readonly #clients: FigureSet<ClientLayout, ReturnType<typeof createClientFigure>>;
   readonly #replicas: ReplicaFigures;
-  readonly #changing: typeof LAZY_STAGE_FEATURES | undefined;
+  readonly #lazyFeatures: typeof LAZY_STAGE_FEATURES | undefined;
   readonly #movement: InstanceType<typeof LAZY_STAGE_FEATURES.RingMovement> | undefined;
   #projector: { readonly key: string; readonly growth: number } | undefined;
-  #followed: FollowingLayer | undefined;
+  #followingLayer: FollowingLayer | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   readonly #labelledLinks = new Set<string>();
@@ -112,10 +112,10 @@ export class ClusterFigure {
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
   /**
-   * Replaces the content of `surface`. Without the lazily loaded `changing`, only a leader-based cluster can
+   * Replaces the content of `surface`. Without the lazily loaded `lazyFeatures`, only a leader-based cluster can
    * be drawn, and without its controller, non-voters, regions, partitions and quorum arc.
    */
-  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, changing?: typeof LAZY_STAGE_FEATURES) {
+  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, lazyFeatures?: typeof LAZY_STAGE_FEATURES) {
     surface.replaceChildren();
     const svg = appendSvg(surface, "svg", "stage-drawing");
     const nodes = appendHtml(surface, "div", "stage-nodes");
@@ -125,25 +125,25 @@ export class ClusterFigure {
     this.#surface = surface;
     this.#svg = svg;
     this.#nodes = nodes;
-    this.#regions = changing?.createRegionFigure(svg, nodes);
-    this.#controller = changing?.createControllerFigure(svg, labels, nodes);
-    this.#wait = changing?.createQuorumArcFigure(svg);
+    this.#regions = lazyFeatures?.createRegionFigure(svg, nodes);
+    this.#controller = lazyFeatures?.createControllerFigure(svg, labels, nodes);
+    this.#wait = lazyFeatures?.createQuorumArcFigure(svg);
     const links = appendSvg(svg, "g", "", { role: "group", "aria-label": "Links" });
     this.#links = new FigureSet(
       ({ from, to }) => undirectedLinkKey(from, to),
       ({ from, to }) => createLinkFigure(links, labels, from, to),
     );
-    this.#healed = changing?.createPartitionFigure(svg, true);
-    this.#wall = changing?.createPartitionFigure(svg);
+    this.#healedFigure = lazyFeatures?.createPartitionFigure(svg, true);
+    this.#partitionFigure = lazyFeatures?.createPartitionFigure(svg);
     const clients = group("Clients");
     this.#clients = new FigureSet(
       ({ clientId }) => clientId,
       ({ clientId }) => createClientFigure(clients, clientId),
     );
     const replicas = group("Replicas");
-    this.#replicas = new ReplicaFigures(replicas, changing);
-    this.#changing = changing;
-    this.#movement = changing && new changing.RingMovement(surface, replicas, [svg, labels, canvas]);
+    this.#replicas = new ReplicaFigures(replicas, lazyFeatures);
+    this.#lazyFeatures = lazyFeatures;
+    this.#movement = lazyFeatures && new lazyFeatures.RingMovement(surface, replicas, [svg, labels, canvas]);
     this.#messages = new MessageFigure(svg, nodes, canvas);
   }
 
@@ -162,49 +162,49 @@ export class ClusterFigure {
     return this.#last !== undefined && this.#traffic.tooQuick;
   }
 
-  /** The message nearest to `at`, within `reach` CSS pixels. Undefined while links show numbers instead of messages. */
-  flightAt(frame: Frame, at: Point, reach: number): MessageFrame | undefined {
-    return frame.playing && this.#traffic.tooQuick ? undefined : this.#messages.findAt(frame, at, reach);
+  /** The message nearest to `point`, within `radius` CSS pixels. Undefined while links show numbers instead of messages. */
+  flightAt(frame: Frame, point: Point, radius: number): MessageFrame | undefined {
+    return frame.playing && this.#traffic.tooQuick ? undefined : this.#messages.findAt(frame, point, radius);
   }
 
-  draw(whole: Frame, view: StageView, interest: StageUiState): void {
-    const frame = withCurrentMembers(whole);
-    const layout = this.#layoutFor(frame, view, interest);
-    const underWay = this.#observe(frame, view.realNow);
-    const isUnhurried = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
-    const tooQuick = frame.playing && this.#traffic.tooQuick;
-    this.#controller?.draw(frame, layout, interest.selection?.kind === "controller", interest.controllerAlias);
+  draw(fullFrame: Frame, view: StageView, uiState: StageUiState): void {
+    const frame = withCurrentMembers(fullFrame);
+    const layout = this.#layoutFor(frame, view, uiState);
+    const inFlight = this.#observe(frame, view.realNow);
+    const isSlowMotion = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
+    const isTooFast = frame.playing && this.#traffic.tooQuick;
+    this.#controller?.draw(frame, layout, uiState.selection?.kind === "controller", uiState.controllerAlias);
     this.#wait?.draw(layout, frame);
-    this.#drawLinks(frame, underWay, layout, interest, tooQuick);
-    this.#drawClients(frame, interest, view.realNow, isUnhurried);
-    this.#drawReplicas(frame, layout, interest, view, isUnhurried);
-    this.#followed?.drawCopies(frame);
+    this.#drawLinks(frame, inFlight, layout, uiState, isTooFast);
+    this.#drawClients(frame, uiState, view.realNow, isSlowMotion);
+    this.#drawReplicas(frame, layout, uiState, view, isSlowMotion);
+    this.#followingLayer?.drawCopies(frame);
     this.#movement?.start();
-    this.#messages.prepare(frame, layout, interest);
-    this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick });
+    this.#messages.prepare(frame, layout, uiState);
+    this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick: isTooFast });
   }
 
   /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
-  moveMessages(whole: Frame, view: StageView): void {
+  moveMessages(fullFrame: Frame, view: StageView): void {
     if (this.#layout === undefined) return;
-    const frame = withCurrentMembers(whole);
+    const frame = withCurrentMembers(fullFrame);
     // Key frames alone would miss most short messages, and make the links' rates noisy.
     this.#observe(frame, view.realNow);
     this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick: frame.playing && this.#traffic.tooQuick });
   }
 
   /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */
-  findGrowth(whole: Frame, pixels: StageSize, pageGrowth: number, interest: StageUiState): number {
-    const lazy = this.#changing;
-    if (interest.scope !== "presented" || lazy === undefined) return pageGrowth;
+  findGrowth(fullFrame: Frame, pixels: StageSize, pageGrowth: number, uiState: StageUiState): number {
+    const lazy = this.#lazyFeatures;
+    if (uiState.scope !== "presented" || lazy === undefined) return pageGrowth;
     // The units must not change under the pointer.
-    if (interest.pull !== undefined && this.#projector !== undefined) return this.#projector.growth;
-    const frame = withCurrentMembers(whole);
-    const key = `${pageGrowth} ${interest.reserved?.total} ${membersKey(pixels, this.#buildInput(frame, pixels, interest))}`;
+    if (uiState.pull !== undefined && this.#projector !== undefined) return this.#projector.growth;
+    const frame = withCurrentMembers(fullFrame);
+    const key = `${pageGrowth} ${uiState.reserved?.total} ${membersKey(pixels, this.#buildInput(frame, pixels, uiState))}`;
     if (this.#projector?.key !== key) {
       const computeLayout = (growth: number): StageLayout => {
         const size = convertToStageUnits(pixels, growth);
-        return lazy.wholeLayout(size, this.#buildInput(frame, size, interest));
+        return lazy.wholeLayout(size, this.#buildInput(frame, size, uiState));
       };
       this.#projector = { key, growth: lazy.findProjectorGrowth(pageGrowth, computeLayout) };
     }
@@ -219,26 +219,26 @@ export class ClusterFigure {
     const faulty = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
-    const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
-    const shown = buildStageInput(frame, scope);
-    const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
+    const storyInput = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
+    const baseInput = buildStageInput(frame, scope);
+    const members = this.#lazyFeatures?.withDistances(baseInput, frame, pull) ?? baseInput;
     const controller = this.#controller?.buildInput(frame, size, reserved?.total ?? members.ring.length);
     return {
       ...members,
       ...controller,
-      ...told,
+      ...storyInput,
       forms: following?.listVariants(scope, frame.written === undefined),
       feeder: members.outside?.length ? findLiveLeader(frame) : undefined,
     };
   }
 
-  #layoutFor(frame: Frame, view: StageView, interest: StageUiState): StageLayout {
-    const cast = this.#buildInput(frame, view.size, interest);
-    const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
+  #layoutFor(frame: Frame, view: StageView, uiState: StageUiState): StageLayout {
+    const input = this.#buildInput(frame, view.size, uiState);
+    const key = `${layoutKey(view.size, input)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
-    const layout = (this.#changing?.wholeLayout ?? computeStageLayout)(view.size, cast);
+    const layout = (this.#lazyFeatures?.wholeLayout ?? computeStageLayout)(view.size, input);
     const isSameRun = this.#last?.runId === frame.runId;
-    this.#movement?.prepare(cast, isSameRun && !view.isStill);
+    this.#movement?.prepare(input, isSameRun && !view.isStill);
     this.#layoutKey = key;
     this.#layout = layout;
     this.#labelledLinks.clear();
@@ -248,61 +248,63 @@ export class ClusterFigure {
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
     this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout));
-    this.#followed?.remove();
-    this.#followed = interest.following?.createLayer(this.#nodes, layout);
+    this.#followingLayer?.remove();
+    this.#followingLayer = uiState.following?.createLayer(this.#nodes, layout);
     this.#regions?.draw(layout.regions);
-    this.#wall?.draw(layout.wall);
-    this.#healed?.draw(layout.healed);
+    this.#partitionFigure?.draw(layout.wall);
+    this.#healedFigure?.draw(layout.healed);
     return layout;
   }
 
   /** Adds the frame's messages in flight to the estimate of the traffic, and returns them. */
   #observe(frame: Frame, realNow: number): readonly MessageFrame[] {
-    const underWay = frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
+    const inFlight = frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
     const last = this.#last;
     if (last === undefined || last.runId !== frame.runId || frame.virtualNow < last.virtualNow) this.#traffic.forget();
     const elapsed = last === undefined ? 0 : (realNow - last.realNow) / 1000;
-    this.#traffic.observe(underWay, elapsed, frame.playbackRate, frame.playing);
+    this.#traffic.observe(inFlight, elapsed, frame.playbackRate, frame.playing);
     this.#last = { runId: frame.runId, virtualNow: frame.virtualNow, realNow };
-    return underWay;
+    return inFlight;
   }
 
   #drawLinks(
     frame: Frame,
-    underWay: readonly MessageFrame[],
+    inFlight: readonly MessageFrame[],
     layout: StageLayout,
     { selection, focusStops, threatened }: StageUiState,
-    tooQuick: boolean,
+    isTooFast: boolean,
   ): void {
-    const busy = new Set(underWay.map(({ from, to }) => undirectedLinkKey(from, to)));
-    const cuts = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
-    const isCut = (from: Address, to: Address) => cuts.has(`${from}-${to}`);
+    const busyLinks = new Set(inFlight.map(({ from, to }) => undirectedLinkKey(from, to)));
+    const blockedKeys = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
+    const isBlocked = (from: Address, to: Address) => blockedKeys.has(`${from}-${to}`);
     const selected = selection?.kind === "link" ? undirectedLinkKey(selection.from, selection.to) : "";
     const links = layout.links.map((link) => {
       const { from, to, gap, extra } = link;
       const key = undirectedLinkKey(from, to);
-      const perSecond = tooQuick ? this.#traffic.rateOf(key) : 0;
-      return { ...link, key, perSecond, state: linkState(frame, isCut, from, to, gap, extra) };
+      const perSecond = isTooFast ? this.#traffic.rateOf(key) : 0;
+      return { ...link, key, perSecond, state: linkState(frame, isBlocked, from, to, gap, extra) };
     });
-    const readable = tooQuick ? linksShowingRate(links, findLiveLeader(frame)) : undefined;
-    const isWhole = createSolidLinkTest(links);
-    const leads = new Map<Address, boolean>();
+    const readable = isTooFast ? linksShowingRate(links, findLiveLeader(frame)) : undefined;
+    const isSolid = createSolidLinkTest(links);
+    const isLeaderByAddress = new Map<Address, boolean>();
     for (const { replicaId, alive, status } of frame.replicas)
-      if (alive) leads.set(replicaId, status.role === "leader");
+      if (alive) isLeaderByAddress.set(replicaId, status.role === "leader");
     for (const link of links) {
       const { key, from, to, state, perSecond } = link;
-      const tellsRate = readable?.has(link) === true;
-      if (!this.#labelledLinks.has(key) && (tellsRate || linkLabel(state) !== "")) {
+      const showsRate = readable?.has(link) === true;
+      if (!this.#labelledLinks.has(key) && (showsRate || linkLabel(state) !== "")) {
         this.#labelledLinks.add(key);
         this.#linkLabels = [...this.#linkLabels, labelBox(link.labelAt)];
       }
       this.#links.of(key)?.draw({
         state,
-        isWhole: isWhole(link),
-        isOfLeader: leads.get(from) ? leads.has(to) : leads.has(from) && leads.get(to) === true,
-        carries: tooQuick ? perSecond > 0 : busy.has(key),
+        isWhole: isSolid(link),
+        isOfLeader: isLeaderByAddress.get(from)
+          ? isLeaderByAddress.has(to)
+          : isLeaderByAddress.has(from) && isLeaderByAddress.get(to) === true,
+        carries: isTooFast ? perSecond > 0 : busyLinks.has(key),
         perSecond,
-        tellsRate,
+        tellsRate: showsRate,
         isSelected: key === selected,
         isFocusStop: key === focusStops.link,
         isThreatened: threatened.has(key),
@@ -314,7 +316,7 @@ export class ClusterFigure {
     frame: Frame,
     { selection, focusStops, following }: StageUiState,
     realNow: number,
-    isUnhurried: boolean,
+    isSlowMotion: boolean,
   ): void {
     const selected = selection?.kind === "client" ? selection.clientId : 0;
     for (const client of frame.clients) {
@@ -327,7 +329,7 @@ export class ClusterFigure {
         isSelected: clientId === selected,
         isFocusStop: clientId === focusStops.client,
         realNow,
-        isUnhurried,
+        isUnhurried: isSlowMotion,
       });
     }
   }
@@ -337,21 +339,21 @@ export class ClusterFigure {
     layout: StageLayout,
     { selection, hovered, focusStops, trace, withheld, following }: StageUiState,
     { isStill, realNow }: StageView,
-    isUnhurried: boolean,
+    isSlowMotion: boolean,
   ): void {
     const selected = selection?.kind === "replica" ? selection.replicaId : 0;
-    const attentionOf = (replicaId: ReplicaId) => ({
+    const uiStateOf = (replicaId: ReplicaId) => ({
       isSelected: replicaId === selected,
       isOpen: replicaId === selected || hovered === replicaId,
       isFocusStop: replicaId === focusStops.replica,
       gone: trace?.gone?.from === replicaId ? trace.gone.count : 0,
       copyText: following?.describeReplica(frame, replicaId),
-      glides: isUnhurried && !isStill,
+      glides: isSlowMotion && !isStill,
       realNow,
-      isUnhurried,
+      isUnhurried: isSlowMotion,
       isStill: !frame.playing,
     });
-    this.#replicas.draw(frame, layout, attentionOf, withheld);
+    this.#replicas.draw(frame, layout, uiStateOf, withheld);
   }
 }
 
@@ -363,12 +365,12 @@ interface DrawnLink extends LinkLayout {
 
 /** Selects the links whose rate label fits, the leader's first. Fault and distance labels take priority. */
 function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undefined): ReadonlySet<DrawnLink> {
-  const isOfLeader = ({ from, to }: DrawnLink) => !isClient(from) && (from === leader || to === leader);
-  const isTold = ({ state, tellsGap }: DrawnLink) => tellsGap === true || linkLabel(state) !== "";
+  const isLeaderLink = ({ from, to }: DrawnLink) => !isClient(from) && (from === leader || to === leader);
+  const hasLabel = ({ state, tellsGap }: DrawnLink) => tellsGap === true || linkLabel(state) !== "";
   // Pings can be seconds apart, which is too rare to estimate a rate.
-  const busy = links.filter((link) => link.perSecond > 0 && link.to !== CONTROLLER && !isTold(link));
-  const inTurn = [...busy.filter(isOfLeader), ...busy.filter((link) => !isOfLeader(link))];
-  return selectReadableRates(inTurn, links.filter(isTold));
+  const busyLinks = links.filter((link) => link.perSecond > 0 && link.to !== CONTROLLER && !hasLabel(link));
+  const byPriority = [...busyLinks.filter(isLeaderLink), ...busyLinks.filter((link) => !isLeaderLink(link))];
+  return selectReadableRates(byPriority, links.filter(hasLabel));
 }
 
 function redirectorOf(flights: readonly MessageFrame[], client: Address): string | undefined {
@@ -376,23 +378,23 @@ function redirectorOf(flights: readonly MessageFrame[], client: Address): string
   return redirect === undefined || isClient(redirect.from) ? undefined : shownName(redirect.from);
 }
 
-/** Keeps each tab stop in `known` that is still on the stage, and otherwise uses the first element of its group. */
-export function resolveTabStops(frame: Frame, known?: TabStops): TabStops {
+/** Keeps each tab stop in `previous` that is still on the stage, and otherwise uses the first element of its group. */
+export function resolveTabStops(frame: Frame, previous?: TabStops): TabStops {
   const voters = filterVoters(frame.replicas).map(({ replicaId }) => replicaId);
   const clients = frame.clients.map(({ clientId }) => clientId);
-  const linked = frame.controller ? [...voters, CONTROLLER] : voters;
-  const [a, b] = linked;
+  const linkedIds = frame.controller ? [...voters, CONTROLLER] : voters;
+  const [a, b] = linkedIds;
   const first = { replica: a ?? 0, link: a && b ? undirectedLinkKey(a, b) : "", client: clients[0] ?? 0 };
-  if (known === undefined) return first;
-  const there = new Set<number>(
-    frame.replicas.flatMap((one) =>
-      isVotingMember(one) || (one.alive && one.membership !== "left") ? [one.replicaId] : [],
+  if (previous === undefined) return first;
+  const existingIds = new Set<number>(
+    frame.replicas.flatMap((replica) =>
+      isVotingMember(replica) || (replica.alive && replica.membership !== "left") ? [replica.replicaId] : [],
     ),
   );
-  const drawn = new Set<number>([...linked, ...clients]);
+  const drawnIds = new Set<number>([...linkedIds, ...clients]);
   return {
-    replica: there.has(known.replica) ? known.replica : first.replica,
-    link: known.link.split("-").every((end) => drawn.has(Number(end))) ? known.link : first.link,
-    client: clients.some((id) => id === known.client) ? known.client : first.client,
+    replica: existingIds.has(previous.replica) ? previous.replica : first.replica,
+    link: previous.link.split("-").every((end) => drawnIds.has(Number(end))) ? previous.link : first.link,
+    client: clients.some((id) => id === previous.client) ? previous.client : first.client,
   };
 }

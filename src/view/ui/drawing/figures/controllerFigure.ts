@@ -66,7 +66,7 @@ export function createControllerFigure(drawing: Element, labels: Element, nodes:
   );
   const bars = new FigureSet(countdownKey, () => createCountdownFigure(parent));
   const drawBadges = createMemberBadges(parent);
-  let placed: StageLayout | undefined;
+  let placedLayout: StageLayout | undefined;
 
   /** The controller's part of the layout's input. */
   const buildInput = (
@@ -82,17 +82,18 @@ export function createControllerFigure(drawing: Element, labels: Element, nodes:
 
   const draw = (frame: Frame, layout: StageLayout, isSelected: boolean, alias: ControllerAlias | undefined) => {
     const { controller: box, countdowns = [] } = layout;
-    if (layout !== placed) {
-      placed = layout;
+    if (layout !== placedLayout) {
+      placedLayout = layout;
       inSync.draw(layout.inSync);
-      boxes.placeAll(box ? [box] : [], ({ element }, at) => writeBox(element, at));
-      bars.placeAll(countdowns, (bar, at) => bar.place(at));
+      boxes.placeAll(box ? [box] : [], ({ element }, position) => writeBox(element, position));
+      bars.placeAll(countdowns, (bar, position) => bar.place(position));
     }
     drawBadges(frame, layout, box);
     const { controller, virtualNow } = frame;
     if (controller === undefined || box === undefined) return;
     boxes.of(BOX_KEY)?.draw(box, frame, controller, alias, isSelected);
-    for (const at of countdowns) bars.of(countdownKey(at))?.draw(at, controller.countdowns, virtualNow);
+    for (const position of countdowns)
+      bars.of(countdownKey(position))?.draw(position, controller.countdowns, virtualNow);
   };
 
   return { buildInput, draw };

@@ -38,13 +38,13 @@ export function createMemberRow(parent: Element) {
     (address: Address) => address,
     () => createRowEntry(parent),
   );
-  let placed = "";
+  let placedKey = "";
   return (group: ControllerGroupView | undefined, { width, rows }: ControllerBox, isSharded: boolean) => {
     const members = rows === 1 ? [] : (group?.members ?? []);
     const addresses = members.map(({ address }) => address);
-    if (placed !== `${addresses}`)
+    if (placedKey !== `${addresses}`)
       entries.placeAll(addresses, ({ element }, address) => writeStyle(element, "order", `${address}`));
-    placed = `${addresses}`;
+    placedKey = `${addresses}`;
     const hasCaption = isColocated({ group }) && members.length * NAMED_MEMBER_WIDTH + CAPTION_WIDTH < width;
     writeAttribute(parent, "data-caption", hasCaption ? "runs on" : undefined);
     for (const member of members) {
@@ -67,24 +67,24 @@ export function createMemberBadges(parent: Element) {
     ({ replicaId }: ReplicaLayout) => replicaId,
     () => createBadge(parent),
   );
-  let placed: StageLayout | undefined;
+  let placedLayout: StageLayout | undefined;
   return (frame: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
-    const wanted = (frame.metadata ?? (frame.controller?.group && box)) && layout;
-    if (wanted !== placed)
-      badges.placeAll(wanted?.replicas ?? [], ({ element }, { x, y, own }) => {
+    const targetLayout = (frame.metadata ?? (frame.controller?.group && box)) && layout;
+    if (targetLayout !== placedLayout)
+      badges.placeAll(targetLayout?.replicas ?? [], ({ element }, { x, y, own }) => {
         const { disc, reach } = own ?? layout.sizes;
         const target = box === undefined ? { x: x + 1, y: y - 1 } : centreOf(box);
         const size = Math.round(Math.max(16, 0.55 * disc));
-        const share = (reach + size / 4) / Math.hypot(target.x - x, target.y - y);
+        const fraction = (reach + size / 4) / Math.hypot(target.x - x, target.y - y);
         writeBox(element, {
-          x: x + share * (target.x - x) - size / 2,
-          y: y + share * (target.y - y) - size / 2,
+          x: x + fraction * (target.x - x) - size / 2,
+          y: y + fraction * (target.y - y) - size / 2,
           width: size,
           height: size,
         });
       });
-    placed = wanted;
-    for (const { replicaId } of wanted?.replicas ?? []) {
+    placedLayout = targetLayout;
+    for (const { replicaId } of targetLayout?.replicas ?? []) {
       const [badge, role] = [badges.of(replicaId), findMemberRoleBeside(frame, replicaId)];
       if (badge === undefined) continue;
       setVisible(badge.element, role !== undefined);

@@ -65,11 +65,13 @@ export function buildControllerLines(
     };
   const hasSpareRow = down.length === 0 || rows === CONTROLLER_LINES.length;
   const name = status === "up" ? "controller" : `controller ${status}`;
-  const vacancy = describeVacancy(controller, now);
-  const place = isColocated(controller) ? "not a machine" : "";
+  const noLeaderText = describeVacancy(controller, now);
+  const locationNote = isColocated(controller) ? "not a machine" : "";
   return {
-    name: hasSpareRow ? name : (vacancy ?? name),
-    alias: hasSpareRow ? (vacancy ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : place)) : "",
+    name: hasSpareRow ? name : (noLeaderText ?? name),
+    alias: hasSpareRow
+      ? (noLeaderText ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : locationNote))
+      : "",
     leader: `leader ${shownName(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
     down: down.length === 0 ? "" : `${isLarge ? "declared " : ""}down: ${formatReplicaRanges(down)}`,
@@ -98,11 +100,11 @@ interface CountdownText {
   readonly share: number;
 }
 
-/** `others` counts the later timeouts of the same kind that share this countdown's bar. */
+/** `otherCount` counts the later timeouts of the same kind that share this countdown's bar. */
 export function describeCountdown(
   { kind, replicaId, since, endsAt }: Countdown,
   now: Micros,
-  others = 0,
+  otherCount = 0,
 ): CountdownText {
   const totalMs = toMillis(micros(endsAt - since));
   const elapsedMs = clampBetween(0, toMillis(micros(now - since)), totalMs);
@@ -111,18 +113,18 @@ export function describeCountdown(
   const elapsedSteps =
     elapsedMs === totalMs ? totalSteps : clampBetween(0, Math.round(elapsedMs / stepMs), totalSteps - 1);
   const format = (steps: number) => ((steps * stepMs) / unitMs).toFixed(stepMs === unitMs ? 0 : 1);
-  const share = totalMs > 0 ? elapsedMs / totalMs : 1;
-  const who = others === 0 ? shownName(replicaId) : `${shownName(replicaId)} +${others}`;
-  const spent = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, share };
-  const left = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, share: 1 - share };
+  const fraction = totalMs > 0 ? elapsedMs / totalMs : 1;
+  const subject = otherCount === 0 ? shownName(replicaId) : `${shownName(replicaId)} +${otherCount}`;
+  const progress = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, share: fraction };
+  const left = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, share: 1 - fraction };
   switch (kind) {
     case "silence":
-      return { subject: `${who} silent for`, ...spent };
+      return { subject: `${subject} silent for`, ...progress };
     case "lag":
-      return { subject: `${who} stalled for`, ...spent };
+      return { subject: `${subject} stalled for`, ...progress };
     case "lease":
-      return { subject: `${who}’s lease ends`, ...left };
+      return { subject: `${subject}’s lease ends`, ...left };
     case "demotion":
-      return { subject: `${who} steps down`, ...left };
+      return { subject: `${subject} steps down`, ...left };
   }
 }

@@ -11,10 +11,10 @@ import { defaultTermHue, HUE_COUNT, nextFreeHue, type TermHues } from "./termHue
 /** The first hue, from the replica's default on, that was free when it joined. It therefore never changes. */
 function ownHue(writer: ReplicaId, elders: DisplayedClusterConfig["elders"] = []): number {
   const hues: number[] = [];
-  for (const met of elders.slice(0, writer)) {
-    const taken = met.map((id) => hues[slotOf(id)] ?? 0);
-    const wanted = defaultTermHue(hues.length + 1);
-    hues.push(new Set(taken).size < HUE_COUNT ? nextFreeHue(wanted, taken) : wanted);
+  for (const elderIds of elders.slice(0, writer)) {
+    const takenHues = elderIds.map((id) => hues[slotOf(id)] ?? 0);
+    const preferredHue = defaultTermHue(hues.length + 1);
+    hues.push(new Set(takenHues).size < HUE_COUNT ? nextFreeHue(preferredHue, takenHues) : preferredHue);
   }
   return hues[slotOf(writer)] ?? defaultTermHue(writer);
 }

@@ -17,9 +17,11 @@ export function createCountdownFigure(parent: Element) {
 
   /** Shows the soonest of the countdowns that belong to `box`. */
   const draw = ({ kind, replicas }: CountdownBox, countdowns: readonly Countdown[], now: Micros) => {
-    const soonest = countdowns.find((one) => one.kind === kind && replicas.includes(one.replicaId));
-    if (soonest === undefined) return;
-    const text = describeCountdown(soonest, now, replicas.length - 1);
+    const nextCountdown = countdowns.find(
+      (countdown) => countdown.kind === kind && replicas.includes(countdown.replicaId),
+    );
+    if (nextCountdown === undefined) return;
+    const text = describeCountdown(nextCountdown, now, replicas.length - 1);
     writeText(subject, `${text.subject} `);
     writeText(time, text.time);
     writeStyle(bar, "width", `${Math.round(200 * text.share) / 2}%`);

@@ -12,18 +12,18 @@ const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
 /** The message with a caption in this frame; undefined if no message has one. */
 export function decidingVoteCaption(frame: Frame): { readonly flightId: number; readonly text: string } | undefined {
   const candidateOf = ({ to }: MessageFrame) => frame.replicas.find(({ replicaId }) => replicaId === to);
-  const isDeciding = (flight: MessageFrame): boolean => {
+  const isDecidingVote = (flight: MessageFrame): boolean => {
     if (flight.shape !== "voteGranted" || flight.lostAt !== undefined || !isInFlight(flight, frame.virtualNow))
       return false;
     const candidate = candidateOf(flight);
     if (candidate?.alive !== true || candidate.status.role !== "candidate") return false;
     const { currentTerm, votes } = candidate.status;
     const electorates = voterSetsOf(membersKnownTo(candidate, frame));
-    const decides = isReplica(flight.from) && isMajorityOf(electorates, [...votes, flight.from]);
-    return currentTerm === flight.term && decides && !isMajorityOf(electorates, votes);
+    const makesMajority = isReplica(flight.from) && isMajorityOf(electorates, [...votes, flight.from]);
+    return currentTerm === flight.term && makesMajority && !isMajorityOf(electorates, votes);
   };
-  const [first] = frame.flights.filter(isDeciding).sort((one, other) => one.deliverAt - other.deliverAt);
+  const [first] = frame.flights.filter(isDecidingVote).sort((a, b) => a.deliverAt - b.deliverAt);
   if (first === undefined) return undefined;
-  const held = candidateOf(first)?.status.votes.length ?? 0;
-  return { flightId: first.id, text: `${shownName(first.from)} casts the ${ORDINALS[held] ?? "last"} vote` };
+  const voteCount = candidateOf(first)?.status.votes.length ?? 0;
+  return { flightId: first.id, text: `${shownName(first.from)} casts the ${ORDINALS[voteCount] ?? "last"} vote` };
 }

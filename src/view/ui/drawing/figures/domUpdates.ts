@@ -3,7 +3,7 @@ import type { Box } from "../../../layout/geometry.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 
-type Loose<Whole> = { readonly [Key in keyof Whole]?: Whole[Key] | undefined };
+type OptionalFields<Type> = { readonly [Key in keyof Type]?: Type[Key] | undefined };
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
@@ -55,24 +55,24 @@ export function writeStyle(element: HTMLElement | SVGElement, name: string, valu
 }
 
 /** Sets position and size in stage units. Omitted values fall back to the stylesheet. */
-export function writeBox(element: HTMLElement, { x, y, width, height }: Loose<Box>): void {
+export function writeBox(element: HTMLElement, { x, y, width, height }: OptionalFields<Box>): void {
   for (const [name, value] of Object.entries({ left: x, top: y, width, height }))
     writeStyle(element, name, value === undefined ? "" : `${Math.round(value * 10) / 10}px`);
 }
 
 /** The last text written to each element, because the browser's translator may have replaced the element's content. */
-const written = new WeakMap<Element, string>();
+const lastTexts = new WeakMap<Element, string>();
 
 export function writeText(element: Element, text: string): void {
-  if ((written.get(element) ?? element.textContent) === text) return;
-  written.set(element, text);
+  if ((lastTexts.get(element) ?? element.textContent) === text) return;
+  lastTexts.set(element, text);
   element.textContent = text;
 }
 
 /** Shows or hides an element, also for the pointer and screen readers. */
-export function setVisible(element: Element, shown: boolean): void {
-  if (element instanceof HTMLElement) writeAttribute(element, "hidden", shown ? undefined : "");
-  else writeAttribute(element, "display", shown ? undefined : "none");
+export function setVisible(element: Element, isVisible: boolean): void {
+  if (element instanceof HTMLElement) writeAttribute(element, "hidden", isVisible ? undefined : "");
+  else writeAttribute(element, "display", isVisible ? undefined : "none");
 }
 
 /** The SVG text `translate(x, y)` with whole pixels, so that thin lines stay sharp. */

@@ -16,13 +16,13 @@ const EDGE_MARGIN = 2;
 
 /** The longest wording comes first. Faults that are not named are counted. */
 function listWordings(faults: readonly MachineFault[]): readonly string[] {
-  const words = faults.map((fault) => fault.words);
-  if (words.length < 2) return words;
-  const nameFirst = (count: number): string =>
-    [...words.slice(0, count), ...(words.length > count ? [plural(words.length - count, "more fault")] : [])].join(
+  const labels = faults.map((fault) => fault.words);
+  if (labels.length < 2) return labels;
+  const abbreviate = (count: number): string =>
+    [...labels.slice(0, count), ...(labels.length > count ? [plural(labels.length - count, "more fault")] : [])].join(
       ", ",
     );
-  return [nameFirst(2), nameFirst(1), `${words[0]}, +${words.length - 1}`];
+  return [abbreviate(2), abbreviate(1), `${labels[0]}, +${labels.length - 1}`];
 }
 
 export function createFaultBadge(parent: Element): FaultBadge {
@@ -58,17 +58,17 @@ export function createFaultBadge(parent: Element): FaultBadge {
     setVisible(element, first !== undefined);
     if (first === undefined) setExpanded(false);
     if (first === undefined || box === undefined) return;
-    const wordings = listWordings(faults);
+    const variants = listWordings(faults);
     // Measuring forces a layout, so it happens only after a change.
-    const key = `${wordings} ${isOpen} ${document.fonts?.status}`;
+    const key = `${variants} ${isOpen} ${document.fonts?.status}`;
     if (key === drawnKey) return;
     drawnKey = key;
     const { x, width } = box;
     writeAttribute(icon, "d", FAULT_ICONS[first.kind]);
     setExpanded(false);
     setVisible(label, true);
-    for (const wording of wordings) {
-      writeText(label, wording);
+    for (const variant of variants) {
+      writeText(label, variant);
       if (element.offsetWidth <= width) return;
     }
     keepOnStage(x + element.offsetLeft);

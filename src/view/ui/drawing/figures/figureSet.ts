@@ -3,29 +3,29 @@
 export const MENU_BUTTON_ATTRIBUTES = { role: "button", "aria-haspopup": "menu", "aria-expanded": "false" };
 
 /** Creates a figure when its key first appears in the layout, and removes it when the key disappears. */
-export class FigureSet<Place, Figure extends { readonly remove: () => void }> {
+export class FigureSet<Layout, Figure extends { readonly remove: () => void }> {
   readonly #figures = new Map<string | number, Figure>();
-  readonly #keyOf: (place: Place) => string | number;
-  readonly #make: (place: Place) => Figure;
+  readonly #keyOf: (layout: Layout) => string | number;
+  readonly #create: (layout: Layout) => Figure;
 
-  constructor(keyOf: (place: Place) => string | number, make: (place: Place) => Figure) {
+  constructor(keyOf: (layout: Layout) => string | number, create: (layout: Layout) => Figure) {
     this.#keyOf = keyOf;
-    this.#make = make;
+    this.#create = create;
   }
 
   of(key: string | number): Figure | undefined {
     return this.#figures.get(key);
   }
 
-  /** Calls `put` with the figure for each place, and removes all other figures. */
-  placeAll(places: readonly Place[], put: (figure: Figure, place: Place) => void): void {
+  /** Calls `position` with the figure for each place, and removes all other figures. */
+  placeAll(layouts: readonly Layout[], position: (figure: Figure, layout: Layout) => void): void {
     const left = new Set(this.#figures.keys());
-    for (const place of places) {
-      const key = this.#keyOf(place);
-      const figure = this.#figures.get(key) ?? this.#make(place);
+    for (const layout of layouts) {
+      const key = this.#keyOf(layout);
+      const figure = this.#figures.get(key) ?? this.#create(layout);
       this.#figures.set(key, figure);
       left.delete(key);
-      put(figure, place);
+      position(figure, layout);
     }
     for (const key of left) {
       this.#figures.get(key)?.remove();

@@ -8,15 +8,15 @@ const MIN_DURATION_MS = 140;
 
 /** Observes one state of the run, and decides when it has lasted long enough to be shown. */
 export class FlickerFilter {
-  #since: number | undefined;
+  #trueSince: number | undefined;
 
-  /** True if the state `holds` now and has lasted long enough. `realNow` is the real time in milliseconds. */
-  isSettled(holds: boolean, realNow: number, isUnhurried: boolean): boolean {
-    if (!holds) {
-      this.#since = undefined;
+  /** True if the state `isTrue` now and has lasted long enough. `realNow` is the real time in milliseconds. */
+  isSettled(isTrue: boolean, realNow: number, isSlowMotion: boolean): boolean {
+    if (!isTrue) {
+      this.#trueSince = undefined;
       return false;
     }
-    if (this.#since === undefined || realNow < this.#since) this.#since = realNow;
-    return isUnhurried || realNow - this.#since >= MIN_DURATION_MS;
+    if (this.#trueSince === undefined || realNow < this.#trueSince) this.#trueSince = realNow;
+    return isSlowMotion || realNow - this.#trueSince >= MIN_DURATION_MS;
   }
 }

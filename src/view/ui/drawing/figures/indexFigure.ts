@@ -6,16 +6,18 @@ import { repeatPath } from "./textLine.ts";
 import "./indexFigure.css";
 
 /** The hatching is a path instead of a CSS gradient, so that exported images have it. It is longer than any bar. */
-const HATCHING = repeatPath((x) => `M${x} 8l8-8`, 6, -1, 60);
+const HATCHING_PATH = repeatPath((x) => `M${x} 8l8-8`, 6, -1, 60);
 
 export function createIndexFigure(parent: Element) {
   const element = appendHtml(parent, "span", "index-figure digits");
   const fill = appendHtml(appendHtml(element, "span", "index-bar"), "span", "index-fill");
-  appendSvg(appendSvg(fill, "svg", "", { width: 352, height: 8, "aria-hidden": "true" }), "path", "", { d: HATCHING });
-  const words = appendHtml(element, "span", "index-words");
-  const stored = appendHtml(words, "span", "index-stored");
-  words.append(" ");
-  const rest = appendHtml(words, "span", "index-rest");
+  appendSvg(appendSvg(fill, "svg", "", { width: 352, height: 8, "aria-hidden": "true" }), "path", "", {
+    d: HATCHING_PATH,
+  });
+  const label = appendHtml(element, "span", "index-words");
+  const stored = appendHtml(label, "span", "index-stored");
+  label.append(" ");
+  const rest = appendHtml(label, "span", "index-rest");
   appendSvg(appendSvg(rest, "svg", "", { viewBox: "-5 -7 10 14", "aria-hidden": "true" }), "path", "", {
     d: HOURGLASS_PATH,
   });

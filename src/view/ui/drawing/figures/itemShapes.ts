@@ -26,14 +26,14 @@ const SIGN_HEIGHT = 12;
 export function itemCellPaths({ look, isDeleted, isOverwritten }: ItemCell, width: number, height: number) {
   const [left, right, top, bottom] = [1, width - 1, 0.5, height - 0.5];
   const radius = (right - left) / 2;
-  const shoulder = isDeleted ? top + radius : top;
-  const roof = isDeleted ? `A${radius} ${radius} 0 0 1 ${right} ${shoulder}` : `H${right}`;
+  const sideTop = isDeleted ? top + radius : top;
+  const topEdge = isDeleted ? `A${radius} ${radius} 0 0 1 ${right} ${sideTop}` : `H${right}`;
   const parts: Partial<Record<ItemCellState, string>> = {
     outdated: `M${left} ${height / 2}H${right}V${bottom}H${left}Z`,
-    conflict: `M${right} ${shoulder}V${bottom}H${left}Z`,
+    conflict: `M${right} ${sideTop}V${bottom}H${left}Z`,
   };
   return {
-    body: `M${left} ${bottom}V${shoulder}${roof}V${bottom}Z`,
+    body: `M${left} ${bottom}V${sideTop}${topEdge}V${bottom}Z`,
     part: parts[look] ?? "",
     sign: height < SIGN_HEIGHT ? "" : isOverwritten ? cross(width, height) : isDeleted ? dash(width, height) : "",
     rule: isOverwritten ? `M0 ${height + 2}H${width}` : "",

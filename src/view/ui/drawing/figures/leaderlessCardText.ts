@@ -17,10 +17,11 @@ export function simpleLeaderlessCardText(
   stale: number,
   space: CardSpace,
 ): CardText {
-  const kept = hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.whose }];
+  const hintSpans =
+    hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.whose }];
   return {
     ...arrangeBacklog(
-      isDown ? [{ text: `${name} is down` }] : kept,
+      isDown ? [{ text: `${name} is down` }] : hintSpans,
       isDown && space.backlogLines === 0 ? "" : late,
       buildStaleSpan(stale),
       space,
@@ -50,8 +51,8 @@ export function detailedLeaderlessCardText(
   const { name, isDown, hints, hue, note, late } = story;
   const lag: TextSpan = { text: late === "" || isDown ? "" : `lag ${late}`, look: "stage-badge small" };
   // If that line is not visible, show the hint count in the title.
-  const isKept = !(isFull && hasNote) && hints !== undefined;
-  const kept: readonly TextSpan[] =
+  const showsHints = !(isFull && hasNote) && hints !== undefined;
+  const hintSpans: readonly TextSpan[] =
     hints === undefined
       ? []
       : [{ text: `${formatCount(hints.count)} ${hints.whose}`, look: "faint", signs: envelope(hue) }];
@@ -59,12 +60,12 @@ export function detailedLeaderlessCardText(
     title: [
       { text: isFull || isDown ? name : "", look: "stage-name" },
       ...(isFull ? [] : [lag]),
-      isKept
+      showsHints
         ? { text: formatCount(hints.count), look: "strong quiet small", signs: envelope(hue) }
         : { text: isTerse && !isDown ? "" : stale > 0 ? story.state : words, look: "quiet small" },
       buildStaleSpan(stale),
     ],
-    note: hasNote ? [...kept, { text: note, look: "faint" }] : [],
+    note: hasNote ? [...hintSpans, { text: note, look: "faint" }] : [],
     row: [...(isFull ? [lag] : []), ...(copies === undefined ? [] : [replicationProgressSpan(copies, hue)])],
   };
 }
@@ -78,8 +79,8 @@ function envelope(hue: number): InlineIcons {
 
 /** One square per replica, filled once the write is on its disk. A bar marks the write quorum. */
 function replicationProgressSpan({ held, all, needed }: ReplicationProgress, hue: number): TextSpan {
-  const left = (at: number) => 11 * at + (needed !== undefined && at >= needed ? 6 : 0);
-  const square = (at: number) => `M${left(at) + 1} 4h8v8h-8z`;
+  const left = (index: number) => 11 * index + (needed !== undefined && index >= needed ? 6 : 0);
+  const square = (index: number) => `M${left(index) + 1} 4h8v8h-8z`;
   const bar = needed === undefined ? "" : `M${11 * needed + 2.5} 0V16`;
   const hollow = repeatPath(square, 1, held, all - held) + bar;
   return {

@@ -13,8 +13,8 @@ import { glyphTextMetrics } from "./replicaGlyph.ts";
 export function createLeaderlessFigure(parent: Element, replicaId: number) {
   const body = createReplicaElement(parent, replicaId, createLeaderlessGlyph);
   const card = createReplicaCard(body.element, createRecentItemsRow);
-  const gapDwell = new FlickerFilter();
-  const writeDwell = new FlickerFilter();
+  const gapFilter = new FlickerFilter();
+  const writeFilter = new FlickerFilter();
   let sizes: StageSizes | undefined;
 
   const place = (replica: ReplicaLayout, next: StageSizes) => {
@@ -23,20 +23,20 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
     card.place(replica.card, next);
   };
 
-  /** Draws the replica. `marked` is the id of the item that has a frame on every replica. */
-  const draw = (model: LeaderlessViewModel, marked: string | undefined, attention: ReplicaUiState) => {
+  /** Draws the replica. `markedId` is the id of the item that has a frame on every replica. */
+  const draw = (model: LeaderlessViewModel, markedId: string | undefined, attention: ReplicaUiState) => {
     if (sizes === undefined) return;
     const role = model.isDown || model.apart ? undefined : model.metadataRole;
     const story = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
     const { realNow, isUnhurried, glides, isOpen } = attention;
     // A count of all stale items would seem to contradict the followed item's label.
-    const isBehind = gapDwell.isSettled(story.lacks > 0 && !sizes.hidesLog, realNow, isUnhurried);
-    const isUnsettled = writeDwell.isSettled(
+    const isBehind = gapFilter.isSettled(story.lacks > 0 && !sizes.hidesLog, realNow, isUnhurried);
+    const isUnsettled = writeFilter.isSettled(
       story.unsettledHue !== undefined || story.copies !== undefined,
       realNow,
       isUnhurried,
     );
-    const words = story.state === "" && isUnhurried ? story.lastTask : story.state;
+    const stateText = story.state === "" && isUnhurried ? story.lastTask : story.state;
     body.glyph.draw({
       name: story.name,
       isDown: story.isDown,
@@ -44,19 +44,23 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
       ranges: isBehind ? story.ranges : story.ranges.map(() => true),
       hue: isUnsettled ? story.unsettledHue : undefined,
     });
-    card.cells.draw(story.cells, marked, glides);
-    const copies = isUnsettled ? story.copies : undefined;
-    if (!body.wordsWait(`${words} ${copies?.held}`, attention)) {
+    card.cells.draw(story.cells, markedId, glides);
+    const replication = isUnsettled ? story.copies : undefined;
+    if (!body.wordsWait(`${stateText} ${replication?.held}`, attention)) {
       card.widen(story.cells.length * sizes.cellWidth);
       const { detail, isTerse, hasNote } = sizes;
       const isFull = detail === "full";
       // A disc that is too small for the word leaves the count to the card.
       const stale = isBehind && !story.isDown && !glyphTextMetrics(sizes.disc).hasWord ? story.lacks : 0;
-      const hasLower = isFull || (detail === "short" && isOpen);
+      const showsLowerRow = isFull || (detail === "short" && isOpen);
       // The followed item's label counts its own hints, and a second count would seem to contradict it.
-      const plain = sizes.copy ? { ...story, hints: undefined } : story;
-      if (detail === "plain") card.say(simpleLeaderlessCardText(plain, stale, sizes), false);
-      else card.say(detailedLeaderlessCardText(story, { words, stale, copies, isTerse, isFull, hasNote }), hasLower);
+      const shownModel = sizes.copy ? { ...story, hints: undefined } : story;
+      if (detail === "plain") card.say(simpleLeaderlessCardText(shownModel, stale, sizes), false);
+      else
+        card.say(
+          detailedLeaderlessCardText(story, { words: stateText, stale, copies: replication, isTerse, isFull, hasNote }),
+          showsLowerRow,
+        );
     }
     body.draw(story, attention);
   };

@@ -21,8 +21,8 @@ interface LeaderlessGlyphView {
 /** Appends the glyph, centred on the origin. */
 export function createLeaderlessGlyph(parent: Element) {
   const frame = createGlyphBase(parent, "circle", (group) => appendSvg(group, "g"));
-  const { element, behind: ringAt, disc, name, word } = frame;
-  const ring = createHashRangeRing(ringAt);
+  const { element, behind: ringLayer, disc, name, word } = frame;
+  const ring = createHashRangeRing(ringLayer);
   let sizes: StageSizes | undefined;
 
   const resize = (next: StageSizes) => {
@@ -32,19 +32,19 @@ export function createLeaderlessGlyph(parent: Element) {
     writeAttribute(disc, "r", next.disc);
   };
 
-  const draw = ({ name: called, isDown, lacks, ranges, hue }: LeaderlessGlyphView) => {
+  const draw = ({ name: label, isDown, lacks, ranges, hue }: LeaderlessGlyphView) => {
     if (sizes === undefined) return;
     writeAttribute(element, "data-shape", isDown ? "dead" : "peer");
     writeAttribute(element, "data-hue", hue ?? "settled");
-    const lacksSome = lacks > 0;
+    const isMissingItems = lacks > 0;
     // The plain picture shows the ring only when something is missing.
-    setVisible(ringAt, !isDown && (lacksSome || sizes.detail !== "plain"));
+    setVisible(ringLayer, !isDown && (isMissingItems || sizes.detail !== "plain"));
     ring.draw(ranges);
     setVisible(name, !isDown);
-    writeText(name, called);
+    writeText(name, label);
     const { hasWord, nameAt } = glyphTextMetrics(sizes.disc);
-    writeAttribute(name, "y", lacksSome && hasWord ? nameAt : 0);
-    setVisible(word, !isDown && lacksSome && hasWord);
+    writeAttribute(name, "y", isMissingItems && hasWord ? nameAt : 0);
+    setVisible(word, !isDown && isMissingItems && hasWord);
     writeText(word, `${formatCount(lacks)} stale`);
   };
 

@@ -79,10 +79,10 @@ export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
   const { cluster } = frame.config;
   const { written = [] } = frame;
   const replicas = filterVoters(frame.replicas);
-  const asking = new Map<ReplicaId, string>();
+  const waitingClients = new Map<ReplicaId, string>();
   for (const { clientId, last } of frame.clients) {
     if (last?.outcome === "open" && (last.what === "get" || last.what === "search"))
-      asking.set(last.target, shownName(clientId));
+      waitingClients.set(last.target, shownName(clientId));
   }
   return {
     frame,
@@ -92,7 +92,7 @@ export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
     needed: leaderlessConfigOf(cluster).quorumOf === "all" ? findWriteQuorum(frame) : undefined,
     newest: newestOf(written.filter(({ copies }) => copies < replicas.length)),
     cutOff: isolatedReplicas(frame),
-    asking,
+    asking: waitingClients,
   };
 }
 
@@ -130,9 +130,9 @@ function describeMetadataRole(
 }
 
 function newestOf(items: readonly WrittenItem[]): WrittenItem | undefined {
-  const stampOf = ({ version }: WrittenItem) => version.stamp?.at ?? 0;
+  const timestampOf = ({ version }: WrittenItem) => version.stamp?.at ?? 0;
   return items.reduce<WrittenItem | undefined>(
-    (newest, item) => (newest === undefined || stampOf(item) >= stampOf(newest) ? item : newest),
+    (newest, item) => (newest === undefined || timestampOf(item) >= timestampOf(newest) ? item : newest),
     undefined,
   );
 }
@@ -147,21 +147,21 @@ function findFollowedHue({ copies }: FollowedItem, id: ReplicaId, cluster: Clust
 /** The colour of the newest write that a replica has and another lacks, so replicas with the same data look alike. */
 export function findUnsettledHue(
   { standings }: LeaderlessFrame,
-  written: readonly WrittenItem[],
+  writtenItems: readonly WrittenItem[],
   cluster: ClusterConfig,
 ): number | undefined {
-  const writer = newestOf(written.filter((_, at) => standings[at] === "newest"))?.version.stamp?.coordinator;
+  const writer = newestOf(writtenItems.filter((_, index) => standings[index] === "newest"))?.version.stamp?.coordinator;
   return writer === undefined ? undefined : coordinatorHue(writer, cluster);
 }
 
 function isolatedReplicas({ cuts, replicas }: Frame): ReadonlySet<ReplicaId> {
-  const ends = new Map<ReplicaId, number>();
+  const blockedCounts = new Map<ReplicaId, number>();
   for (const { from, to } of cuts) {
     if (!isReplica(from) || !isReplica(to)) continue;
-    for (const end of [from, to]) ends.set(end, (ends.get(end) ?? 0) + 1);
+    for (const end of [from, to]) blockedCounts.set(end, (blockedCounts.get(end) ?? 0) + 1);
   }
-  const all = 2 * (replicas.length - 1);
-  return new Set([...ends].flatMap(([id, cut]) => (cut >= all ? [id] : [])));
+  const linkCount = 2 * (replicas.length - 1);
+  return new Set([...blockedCounts].flatMap(([id, count]) => (count >= linkCount ? [id] : [])));
 }
 
 export function buildLeaderlessViewModel(
@@ -172,44 +172,52 @@ export function buildLeaderlessViewModel(
   const { replicaId, alive } = replica;
   const name = shownName(replicaId);
   const { written, replicaCount, cluster } = context;
-  const own = newestOf(
+  const ownWrite = newestOf(
     written.filter(({ version, copies }) => version.stamp?.coordinator === replicaId && copies < replicaCount),
   );
   const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
-  const isCutOff = context.cutOff.has(replicaId);
-  const apart = describeNonVoter(replica, []);
+  const isIsolated = context.cutOff.has(replicaId);
+  const nonVoter = describeNonVoter(replica, []);
   const story = {
-    apart,
+    apart: nonVoter,
     name,
     isDown: !alive,
     lacks: peer.lacks,
-    late: apart === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
+    late: nonVoter === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
     unsettledHue: context.frame.followed
       ? findFollowedHue(context.frame.followed, replicaId, cluster)
       : findUnsettledHue(peer, written, cluster),
-    state: !alive ? "down" : isCutOff ? "isolated" : apart === undefined ? "" : apart.isRemoved ? "removed" : "joining",
+    state: !alive
+      ? "down"
+      : isIsolated
+        ? "isolated"
+        : nonVoter === undefined
+          ? ""
+          : nonVoter.isRemoved
+            ? "removed"
+            : "joining",
     metadataRole: describeMetadataRole(replica, context.frame),
-    lastTask: lastTaskOf(replicaId, own, context),
-    copies: own === undefined ? undefined : { held: own.copies, all: replicaCount, needed: context.needed },
+    lastTask: lastTaskOf(replicaId, ownWrite, context),
+    copies: ownWrite === undefined ? undefined : { held: ownWrite.copies, all: replicaCount, needed: context.needed },
     hints: hintCount === 0 ? undefined : { count: hintCount, whose: receiversOf(peer) },
     note: alive ? plural(replica.status.vectorCount, "vector") : `${formatCount(peer.lacks)} missing on disk`,
-    cells: written.map((item, at) => cellOf(item, peer.standings[at] ?? "missing", name, context)),
+    cells: written.map((item, index) => cellOf(item, peer.standings[index] ?? "missing", name, context)),
     faults: listMachineFaults(replica),
   };
-  return { ...story, accessibleName: accessibleName(story, isCutOff, own, peer, context) };
+  return { ...story, accessibleName: accessibleName(story, isIsolated, ownWrite, peer, context) };
 }
 
-function lastTaskOf(replicaId: ReplicaId, own: WrittenItem | undefined, context: LeaderlessContext): string {
-  if (own !== undefined) return own.id.length > MAX_ID_LENGTH ? "coordinator" : `wrote ${own.id}`;
+function lastTaskOf(replicaId: ReplicaId, ownWrite: WrittenItem | undefined, context: LeaderlessContext): string {
+  if (ownWrite !== undefined) return ownWrite.id.length > MAX_ID_LENGTH ? "coordinator" : `wrote ${ownWrite.id}`;
   const client = context.asking.get(replicaId);
   return client === undefined ? "" : `serving ${client}`;
 }
 
 /** Names the recipients of hints, or counts them if there are more than two: "for r4", "for 3 replicas". */
 function receiversOf({ hints }: LeaderlessFrame): string {
-  const receivers = hints.filter(({ count: waiting }) => waiting > 0).map(({ to }) => shownName(to));
+  const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => shownName(to));
   return `for ${receivers.length > 2 ? `${receivers.length} replicas` : receivers.join(", ")}`;
 }
 
@@ -221,44 +229,45 @@ const STATE_DESCRIPTIONS: Readonly<Record<ItemStatus, string>> = {
   missing: "does not have it",
 };
 
-function cellOf(item: WrittenItem, standing: ItemStatus, name: string, context: LeaderlessContext): RecentItemCell {
+function cellOf(item: WrittenItem, status: ItemStatus, name: string, context: LeaderlessContext): RecentItemCell {
   const { id, version, copies, isDeleted, isOverwritten } = item;
   const writer = version.stamp?.coordinator;
-  const isTaken = standing === "newest" && context.needed !== undefined && copies < context.needed;
-  const look: ItemCellState = isTaken ? "taken" : standing;
-  const standingWords =
-    standing === "everywhere" ? STATE_DESCRIPTIONS.everywhere : `${name} ${STATE_DESCRIPTIONS[standing]}`;
-  const called = item.name === id ? id : `${item.name} (${id})`;
+  const isBelowQuorum = status === "newest" && context.needed !== undefined && copies < context.needed;
+  const state: ItemCellState = isBelowQuorum ? "taken" : status;
+  const statusText = status === "everywhere" ? STATE_DESCRIPTIONS.everywhere : `${name} ${STATE_DESCRIPTIONS[status]}`;
+  const itemLabel = item.name === id ? id : `${item.name} (${id})`;
   return {
     id,
-    look,
+    look: state,
     hue: writer === undefined ? 0 : coordinatorHue(writer, context.cluster),
     isDeleted,
     isOverwritten,
-    title: `${called}${isDeleted ? ", deleted" : ""}: ${standingWords}${isOverwritten ? "; an acknowledged write to it was lost" : ""}`,
+    title: `${itemLabel}${isDeleted ? ", deleted" : ""}: ${statusText}${isOverwritten ? "; an acknowledged write to it was lost" : ""}`,
   };
 }
 
 function accessibleName(
   story: Omit<LeaderlessViewModel, "accessibleName">,
-  isCutOff: boolean,
-  own: WrittenItem | undefined,
+  isIsolated: boolean,
+  ownWrite: WrittenItem | undefined,
   { ranges, standings, hints }: LeaderlessFrame,
   context: LeaderlessContext,
 ): string {
   const parts = [`replica ${story.name}`];
   if (story.isDown) parts.push("down");
-  if (isCutOff) parts.push("isolated");
+  if (isIsolated) parts.push("isolated");
   if (story.metadataRole) parts.push(story.metadataRole.spoken);
   parts.push(story.lacks === 0 ? "up to date" : `missing the newest version of ${plural(story.lacks, "item")}`);
-  const differing = ranges.filter((agrees) => !agrees).length;
-  if (differing > 0) parts.push(`differs in ${differing} of ${ranges.length} hash ranges`);
-  if (own !== undefined)
-    parts.push(`coordinated the write of ${own.id}, now on ${own.copies} of ${context.replicaCount} replicas`);
-  const conflicts = standings.filter((standing) => standing === "conflict").length;
+  const differingCount = ranges.filter((isEqual) => !isEqual).length;
+  if (differingCount > 0) parts.push(`differs in ${differingCount} of ${ranges.length} hash ranges`);
+  if (ownWrite !== undefined)
+    parts.push(
+      `coordinated the write of ${ownWrite.id}, now on ${ownWrite.copies} of ${context.replicaCount} replicas`,
+    );
+  const conflicts = standings.filter((status) => status === "conflict").length;
   if (conflicts > 0) parts.push(`has conflicting versions of ${plural(conflicts, "item")}`);
   if (story.hints !== undefined) {
-    const receivers = hints.filter(({ count: waiting }) => waiting > 0).map(({ to }) => to);
+    const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => to);
     parts.push(`holds ${plural(story.hints.count, "hint")} for ${formatNames(receivers)}`);
   }
   if (story.late !== "") parts.push(`lag ${story.late}`);

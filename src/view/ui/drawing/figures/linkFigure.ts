@@ -50,13 +50,13 @@ interface LinkView {
 
 /** Offset of each direction from the centre line when only one direction is blocked. */
 const LANE_OFFSET_PX = 5;
-const BAR = { half: 8, apart: 4 };
+const CROSSBAR = { half: 8, apart: 4 };
 const DOTS = "1.5 5";
 
 /** Adds the link between two replicas, or between a client and a replica: its lines to `parent`, its label to `labels`. */
 export function createLinkFigure(parent: Element, labels: Element, from: Address, to: Address) {
-  const ends = { "data-from": from, "data-to": to, "data-of-client": isClient(from) ? "" : undefined };
-  const element = appendSvg(parent, "g", "stage-link", { ...MENU_BUTTON_ATTRIBUTES, ...ends });
+  const attributes = { "data-from": from, "data-to": to, "data-of-client": isClient(from) ? "" : undefined };
+  const element = appendSvg(parent, "g", "stage-link", { ...MENU_BUTTON_ATTRIBUTES, ...attributes });
   const hit = appendSvg(element, "path", "stage-link-hit");
   const focus = appendSvg(element, "path", "stage-focus");
   const parts = {
@@ -65,16 +65,16 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     bars: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
     arrow: appendSvg(element, "path", "faint", { "stroke-width": 2 }),
   };
-  const label = appendHtml(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...ends });
-  const [one, other] = [shownName(from), shownName(to)];
-  let at: LinkLayout | undefined;
+  const label = appendHtml(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...attributes });
+  const [fromName, toName] = [shownName(from), shownName(to)];
+  let layout: LinkLayout | undefined;
   let distance = "";
-  let drawn = "";
+  let drawnKey = "";
 
   const place = (next: LinkLayout, isTouch: boolean) => {
-    at = next;
+    layout = next;
     distance = next.gap === undefined ? "" : formatLatency(micros(next.gap / 2));
-    drawn = "";
+    drawnKey = "";
     writeAttributes(hit, { d: pathData(next.path), "stroke-width": isTouch ? 30 : 18 });
     writeAttribute(focus, "d", pathData(next.path));
     writeBox(label, next.labelAt);
@@ -83,11 +83,11 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
   const draw = (view: LinkView) => {
     // Few links change per frame, and comparing a key is faster than reading DOM attributes.
     const key = keyOf(view);
-    if (at === undefined || key === drawn) return;
-    drawn = key;
+    if (layout === undefined || key === drawnKey) return;
+    drawnKey = key;
     const { state, perSecond } = view;
     const style = linkStyle(state);
-    const far = distance === "" ? "" : `${distance} one way, `;
+    const latencyText = distance === "" ? "" : `${distance} one way, `;
     writeAttributes(element, {
       "data-style": style,
       "data-carries": view.carries ? "" : undefined,
@@ -95,17 +95,17 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
       "data-selected": view.isSelected ? "" : undefined,
       "data-threatened": view.isThreatened ? "" : undefined,
       tabindex: view.isFocusStop ? 0 : -1,
-      "aria-label": `link ${one} to ${other}, ${far}${describeLinkState(state, one, other)}`,
+      "aria-label": `link ${fromName} to ${toName}, ${latencyText}${describeLinkState(state, fromName, toName)}`,
     });
-    drawLines(at, style, view, parts);
-    const wrong = at.tellsFar === false && style !== "lossy" ? "" : linkLabel(state);
+    drawLines(layout, style, view, parts);
+    const faultText = layout.tellsFar === false && style !== "lossy" ? "" : linkLabel(state);
     // On a blocked link, a rate would suggest that messages are getting through.
     const isClosed = style === "walled" || style === "cutBoth";
     const rate = view.tellsRate && !isClosed ? `${Math.round(perSecond)}/s` : "";
     // Only one label fits. Prefer the fault, then the distance, then the rate.
-    const text = wrong || (at.tellsGap === true ? distance : "") || rate;
+    const text = faultText || (layout.tellsGap === true ? distance : "") || rate;
     setVisible(label, text !== "");
-    writeAttribute(label, "data-kind", wrong === "" ? "count" : "state");
+    writeAttribute(label, "data-kind", faultText === "" ? "count" : "state");
     writeText(label, text);
   };
 
@@ -132,23 +132,23 @@ type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathE
 
 function drawLines({ path }: LinkLayout, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
   const { line, cutLine, bars, arrow } = parts;
-  const oneWay = style === "cutForth" || style === "cutBack";
+  const isOneWay = style === "cutForth" || style === "cutBack";
   const isClosed = style === "walled" || style === "cutBoth";
   // The direction that still works is on its own side of the link, like the messages.
-  const flowing = shifted(style === "cutForth" ? reversePath(path) : path, oneWay ? LANE_OFFSET_PX : 0);
-  writeAttribute(line, "d", pathData(flowing));
+  const openPath = offsetPath(style === "cutForth" ? reversePath(path) : path, isOneWay ? LANE_OFFSET_PX : 0);
+  writeAttribute(line, "d", pathData(openPath));
   const dashes = style === "slow" && view.isWhole ? "" : linkDashes(view.state);
   writeAttribute(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
   writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
-  setVisible(cutLine, oneWay);
-  setVisible(arrow, oneWay);
-  setVisible(bars, oneWay || style === "cutBoth");
-  if (style === "cutBoth") writeAttribute(bars, "d", barsAt(path, [-BAR.apart, BAR.apart]));
-  if (!oneWay) return;
-  const stopped = shifted(reversePath(flowing), 2 * LANE_OFFSET_PX);
-  writeAttribute(cutLine, "d", pathData(stopped));
-  writeAttribute(bars, "d", barsAt(stopped, [0]));
-  writeAttribute(arrow, "d", arrowAt(flowing.b, headingOnPath(flowing, 1)));
+  setVisible(cutLine, isOneWay);
+  setVisible(arrow, isOneWay);
+  setVisible(bars, isOneWay || style === "cutBoth");
+  if (style === "cutBoth") writeAttribute(bars, "d", barsAt(path, [-CROSSBAR.apart, CROSSBAR.apart]));
+  if (!isOneWay) return;
+  const blockedPath = offsetPath(reversePath(openPath), 2 * LANE_OFFSET_PX);
+  writeAttribute(cutLine, "d", pathData(blockedPath));
+  writeAttribute(bars, "d", barsAt(blockedPath, [0]));
+  writeAttribute(arrow, "d", arrowAt(openPath.b, headingOnPath(openPath, 1)));
 }
 
 function perpendicular({ x, y }: Point): Point {
@@ -162,28 +162,28 @@ function lineThrough(...points: readonly Point[]): string {
 /** Short lines across a path, at these distances in CSS pixels from its middle. */
 function barsAt(path: LinkPath, offsets: readonly number[]): string {
   const heading = headingOnPath(path, 0.5);
-  const across = perpendicular(heading);
+  const normal = perpendicular(heading);
   const bars = offsets.map((offset) => {
-    const at = movePoint(pointOnPath(path, 0.5), heading, offset);
-    return lineThrough(movePoint(at, across, BAR.half), movePoint(at, across, -BAR.half));
+    const point = movePoint(pointOnPath(path, 0.5), heading, offset);
+    return lineThrough(movePoint(point, normal, CROSSBAR.half), movePoint(point, normal, -CROSSBAR.half));
   });
   return bars.join("");
 }
 
 function arrowAt(tip: Point, heading: Point): string {
-  const across = perpendicular(heading);
-  const back = movePoint(tip, heading, -9);
-  return lineThrough(movePoint(back, across, 6), tip, movePoint(back, across, -6));
+  const normal = perpendicular(heading);
+  const base = movePoint(tip, heading, -9);
+  return lineThrough(movePoint(base, normal, 6), tip, movePoint(base, normal, -6));
 }
 
-function shifted(path: LinkPath, by: number): LinkPath {
-  const across = perpendicular(direction(path.a, path.b));
+function offsetPath(path: LinkPath, offset: number): LinkPath {
+  const normal = perpendicular(direction(path.a, path.b));
   const { a, b, control } = path;
   return {
     ...path,
-    a: movePoint(a, across, by),
-    b: movePoint(b, across, by),
-    control: control === undefined ? undefined : movePoint(control, across, by),
+    a: movePoint(a, normal, offset),
+    b: movePoint(b, normal, offset),
+    control: control === undefined ? undefined : movePoint(control, normal, offset),
   };
 }
 

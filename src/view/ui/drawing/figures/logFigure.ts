@@ -36,7 +36,7 @@ type CellFigure = ReturnType<typeof createCell>;
 const MAX_SLIDE_CELLS = 3;
 /** A cross in a narrower cell is illegible, so only the underline marks the loss. */
 const MIN_CROSSED_WIDTH = 9;
-const GLIDE = { duration: 180, easing: "cubic-bezier(.2, 0, 0, 1)" };
+const SLIDE_ANIMATION = { duration: 180, easing: "cubic-bezier(.2, 0, 0, 1)" };
 
 /** Adds the drawing of a log to `parent`, with its upper left corner at the origin. */
 export function createLogFigure(parent: Element) {
@@ -50,44 +50,47 @@ export function createLogFigure(parent: Element) {
   };
   const cells: CellFigure[] = [];
   let sizes: StageSizes | undefined;
-  let placed: LogCellLayout | undefined;
+  let placedLayout: LogCellLayout | undefined;
   let lastStart: number | undefined;
-  let drawn: { readonly view: LogFigureView; readonly hues: readonly number[] } | undefined;
+  let lastDrawn: { readonly view: LogFigureView; readonly hues: readonly number[] } | undefined;
 
   const resize = (next: StageSizes) => {
     sizes = next;
-    placed = undefined;
-    drawn = undefined;
+    placedLayout = undefined;
+    lastDrawn = undefined;
   };
 
-  /** Draws the log. With `glides`, its cells move to their new positions in 180 ms. */
-  const draw = (log: LogFigureView, glides: boolean) => {
+  /** Draws the log. With `isAnimated`, its cells move to their new positions in 180 ms. */
+  const draw = (log: LogFigureView, isAnimated: boolean) => {
     if (sizes === undefined) return;
     // A log changes in few frames, and comparing its data is much faster than reading its DOM attributes.
     const hues = log.cells.map(({ term }) => log.hues(term));
-    if (drawn !== undefined && isSameLog(drawn.view, log) && isSameList(drawn.hues, hues)) return;
-    drawn = { view: log, hues };
-    const isPlain = sizes.detail === "plain";
-    const view = isPlain ? withSkippedLosses(log) : log;
+    if (lastDrawn !== undefined && isSameLog(lastDrawn.view, log) && isSameList(lastDrawn.hues, hues)) return;
+    lastDrawn = { view: log, hues };
+    const isPlainDetail = sizes.detail === "plain";
+    const view = isPlainDetail ? withSkippedLosses(log) : log;
     while (cells.length < view.cells.length) cells.push(createCell(row));
-    const places = layoutLogCells(isPlain ? [...view.indices.keys()] : view.indices, sizes.cellWidth);
-    if (placed?.folded.join() !== places.folded.join()) {
-      for (const [at, cell] of cells.entries()) placeCell(cell, places.lefts[at] ?? 0, places.cellWidth, sizes);
-      placed = places;
+    const cellLayout = layoutLogCells(isPlainDetail ? [...view.indices.keys()] : view.indices, sizes.cellWidth);
+    if (placedLayout?.folded.join() !== cellLayout.folded.join()) {
+      for (const [index, cell] of cells.entries())
+        placeCell(cell, cellLayout.lefts[index] ?? 0, cellLayout.cellWidth, sizes);
+      placedLayout = cellLayout;
     }
-    let opened = 0;
-    for (const [at, cell] of cells.entries()) {
-      const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
-      drawCell(cell, view, at, places.cellWidth, sizes);
-      const hasDigit = voters === undefined ? term !== opened && sizes.cellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
+    let openedCount = 0;
+    for (const [index, cell] of cells.entries()) {
+      const { term = 0, doomed = false, voters } = view.cells[index] ?? {};
+      drawCell(cell, view, index, cellLayout.cellWidth, sizes);
+      const hasDigit =
+        voters === undefined ? term !== openedCount && sizes.cellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
       setVisible(cell.digit, term > 0 && hasDigit && !doomed);
       writeText(cell.digit, String(voters ?? term));
-      if (term > 0 && voters === undefined) opened = term;
+      if (term > 0 && voters === undefined) openedCount = term;
     }
-    drawMarks(view, places, sizes, marks);
+    drawMarks(view, cellLayout, sizes, marks);
     // If indices are omitted, some cells stay while others change, so the drawing does not move as a whole.
     const start = isContiguous(log) ? view.indices[0] : undefined;
-    if (glides && lastStart !== undefined && start !== undefined) slideCells(row, start - lastStart, sizes.cellWidth);
+    if (isAnimated && lastStart !== undefined && start !== undefined)
+      slideCells(row, start - lastStart, sizes.cellWidth);
     lastStart = start;
   };
 
@@ -103,32 +106,32 @@ function withSkippedLosses(view: LogFigureView): LogFigureView {
   const { cells, indices, terms, doomedCount, lastLogIndex } = view;
   const last = cells.findLastIndex(({ doomed }) => doomed);
   if (last < 0) return view;
-  const spare = indices.filter((index, at) => index > lastLogIndex && terms[at]).length;
-  const added = clampBetween(0, doomedCount - cells.filter(({ doomed }) => doomed).length, spare);
+  const extraCells = indices.filter((index, position) => index > lastLogIndex && terms[position]).length;
+  const added = clampBetween(0, doomedCount - cells.filter(({ doomed }) => doomed).length, extraCells);
   const stretch = <Item>(items: readonly Item[]): readonly Item[] =>
-    items.map((item, at) => items[clampBetween(at - added, last, at)] ?? item);
+    items.map((item, index) => items[clampBetween(index - added, last, index)] ?? item);
   return { ...view, cells: stretch(cells), indices: stretch(indices) };
 }
 
-function isSameList(one: readonly number[], other: readonly number[]): boolean {
-  return one.length === other.length && one.every((value, at) => value === other[at]);
+function isSameList(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((value, index) => value === b[index]);
 }
 
 /** True if the logs have the same entries and positions. Their colours are not compared. */
-function isSameLog(one: LogFigureView, other: LogFigureView): boolean {
-  const isSameCell = ({ term, doomed, voters }: LogCell, at: number) => {
-    const cell = other.cells[at];
+function isSameLog(a: LogFigureView, b: LogFigureView): boolean {
+  const isSameCell = ({ term, doomed, voters }: LogCell, position: number) => {
+    const cell = b.cells[position];
     return cell?.term === term && cell.doomed === doomed && cell.voters === voters;
   };
   return (
-    one.commitIndex === other.commitIndex &&
-    one.doomedCount === other.doomedCount &&
-    one.lastApplied === other.lastApplied &&
-    one.lastLogIndex === other.lastLogIndex &&
-    isSameList(one.indices, other.indices) &&
-    isSameList(one.terms, other.terms) &&
-    one.cells.length === other.cells.length &&
-    one.cells.every(isSameCell)
+    a.commitIndex === b.commitIndex &&
+    a.doomedCount === b.doomedCount &&
+    a.lastApplied === b.lastApplied &&
+    a.lastLogIndex === b.lastLogIndex &&
+    isSameList(a.indices, b.indices) &&
+    isSameList(a.terms, b.terms) &&
+    a.cells.length === b.cells.length &&
+    a.cells.every(isSameCell)
   );
 }
 
@@ -136,10 +139,10 @@ function createCell(row: SVGGElement) {
   const group = appendSvg(row, "g", "stage-cell");
   const box = appendSvg(group, "rect");
   const digit = appendSvg(group, "text", "stage-cell-digit centred");
-  const strike = appendSvg(group, "path", "stage-cell-strike");
+  const strikeLine = appendSvg(group, "path", "stage-cell-strike");
   /** Free space in CSS pixels at each side of the box; -1 until the box is drawn. */
   const space = -1;
-  return { group, box, digit, strike, space, left: 0 };
+  return { group, box, digit, strike: strikeLine, space, left: 0 };
 }
 
 function placeCell(cell: CellFigure, left: number, width: number, { cellHeight: height }: StageSizes): void {
@@ -160,25 +163,26 @@ function placeCell(cell: CellFigure, left: number, width: number, { cellHeight: 
 function drawCell(
   cell: CellFigure,
   view: LogFigureView,
-  at: number,
+  position: number,
   width: number,
   { detail, cellDigits, scope }: StageSizes,
 ): void {
-  const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
-  const isPlain = detail === "plain";
+  const { term = 0, doomed = false, voters } = view.cells[position] ?? {};
+  const isPlainDetail = detail === "plain";
   writeAttribute(cell.box, "rx", voters === undefined ? undefined : width);
   writeAttribute(cell.group, "data-members", voters === undefined ? undefined : "");
-  const isCommitted = (view.indices[at] ?? 0) <= view.commitIndex;
-  const isElsewhere = (view.terms[at] ?? 0) > 0;
-  const absent = (view.indices[at] ?? 0) <= view.lastLogIndex ? "covered" : isElsewhere ? "elsewhere" : "empty";
-  const state = term > 0 ? (isCommitted ? "committed" : "appended") : absent;
+  const isCommitted = (view.indices[position] ?? 0) <= view.commitIndex;
+  const existsElsewhere = (view.terms[position] ?? 0) > 0;
+  const emptyState =
+    (view.indices[position] ?? 0) <= view.lastLogIndex ? "covered" : existsElsewhere ? "elsewhere" : "empty";
+  const state = term > 0 ? (isCommitted ? "committed" : "appended") : emptyState;
   writeAttribute(cell.group, "data-state", state);
   writeAttribute(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
   // A presentation enlarges the whole stage.
   setVisible(cell.strike, doomed && (width >= MIN_CROSSED_WIDTH || scope === "presented"));
   // While the whole log is visible, users count its cells as writes, so the initial no-op is a thin bar. Other cells
   // get a gap to keep dark colours and dashed outlines apart.
-  const isBar = isPlain && !cellDigits && view.indices[at] === 1 && isContiguous(view);
+  const isBar = isPlainDetail && !cellDigits && view.indices[position] === 1 && isContiguous(view);
   const space = isBar ? width * 0.36 : state === "elsewhere" ? 1.5 : 1;
   if (space === cell.space) return;
   cell.space = space;
@@ -200,23 +204,23 @@ function drawMarks(
   marks: Marks,
 ): void {
   writeAttribute(marks.fold, "d", cells.folds.map((x) => foldPath(x, cellHeight)).join(""));
-  const isPlain = detail === "plain";
-  const committed = isPlain ? undefined : entryEndX(view.indices, cells, view.commitIndex);
+  const isPlainDetail = detail === "plain";
+  const committed = isPlainDetail ? undefined : entryEndX(view.indices, cells, view.commitIndex);
   const overhang = isTerse ? 2 : 4;
   writeAttribute(
     marks.commit,
     "d",
     committed === undefined ? "" : `M${committed} ${-overhang}V${cellHeight + overhang}`,
   );
-  const applied = isPlain || isTerse ? undefined : entryCentreX(view.indices, cells, view.lastApplied);
+  const applied = isPlainDetail || isTerse ? undefined : entryCentreX(view.indices, cells, view.lastApplied);
   writeAttribute(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l6 8h-12Z`);
-  const doomed = view.cells.flatMap((cell, at) => (cell.doomed ? [cells.lefts[at] ?? 0] : []));
-  const [first, last = 0] = [doomed[0], doomed.at(-1)];
+  const doomedXs = view.cells.flatMap((cell, index) => (cell.doomed ? [cells.lefts[index] ?? 0] : []));
+  const [first, last = 0] = [doomedXs[0], doomedXs.at(-1)];
   writeAttribute(marks.rule, "d", first === undefined ? "" : `M${first} ${cellHeight + 3}H${last + cells.cellWidth}`);
 }
 
 /** Slides a row in from `cells` cells to the right. `width` is one cell's width in CSS pixels. */
 export function slideCells(row: SVGGElement, cells: number, width: number): void {
   if (cells <= 0 || cells > MAX_SLIDE_CELLS || typeof row.animate !== "function") return;
-  row.animate([{ transform: `translateX(${cells * width}px)` }, { transform: "none" }], GLIDE);
+  row.animate([{ transform: `translateX(${cells * width}px)` }, { transform: "none" }], SLIDE_ANIMATION);
 }

@@ -12,8 +12,13 @@ export interface MachineFault {
   readonly spoken: string;
 }
 
-function fault(isThere: boolean, kind: MachineFault["kind"], words: string, spoken = words): readonly MachineFault[] {
-  return isThere ? [{ kind, words, spoken }] : [];
+function fault(
+  isActive: boolean,
+  kind: MachineFault["kind"],
+  label: string,
+  spokenText = label,
+): readonly MachineFault[] {
+  return isActive ? [{ kind, words: label, spoken: spokenText }] : [];
 }
 
 type WithoutBadge = "clockDrift" | "clockSince" | "distance" | "lacksMetadata" | "isStarting" | "excluded";

@@ -16,9 +16,9 @@ export const MARK_SIGNS: Readonly<Record<MemberRole, string>> = {
 export function createMemberMark(parent: Element) {
   const element = appendSvg(parent, "svg", "member-mark", { viewBox: MARK_VIEW_BOX });
   appendSvg(element, "rect", "", MARK_BOX);
-  const sign = appendSvg(element, "path", "");
+  const icon = appendSvg(element, "path", "");
   return (role: MemberRole) => {
     writeAttribute(element, "data-role", role);
-    writeAttribute(sign, "d", MARK_SIGNS[role]);
+    writeAttribute(icon, "d", MARK_SIGNS[role]);
   };
 }

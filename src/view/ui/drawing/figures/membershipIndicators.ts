@@ -29,8 +29,8 @@ export function describeNonVoter(
   const { replicaId, membership, alive, status } = replica;
   if (isVotingMember(replica)) return undefined;
   if (membership === "removed" && replica.joinUndone) {
-    const words = alive ? "not a member" : `${shownName(replicaId)} is down`;
-    return { isRemoved: true, words, spoken: "not a member, because its addition was rolled back", share: 0 };
+    const label = alive ? "not a member" : `${shownName(replicaId)} is down`;
+    return { isRemoved: true, words: label, spoken: "not a member, because its addition was rolled back", share: 0 };
   }
   if (membership === "removed") {
     return {
@@ -40,8 +40,8 @@ export function describeNonVoter(
       share: 0,
     };
   }
-  const sending = progress.find((peer) => peer.replicaId === replicaId && peer.state === "snapshot");
-  const { snapshotSent: sent = 0, snapshotTotal: total = 0 } = sending ?? {};
+  const snapshotPeer = progress.find((peer) => peer.replicaId === replicaId && peer.state === "snapshot");
+  const { snapshotSent: sentCount = 0, snapshotTotal: total = 0 } = snapshotPeer ?? {};
   const state = membership === "learner" ? "learner" : "joining";
   if (total === 0)
     return {
@@ -50,8 +50,14 @@ export function describeNonVoter(
       spoken: state,
       share: status.fetched?.share ?? Math.sign(status.vectorCount),
     };
-  const received = `${formatCount(sent)} of ${formatCount(total)}`;
-  return { isRemoved: false, words: state, received, spoken: `${state}, has ${received} items`, share: sent / total };
+  const received = `${formatCount(sentCount)} of ${formatCount(total)}`;
+  return {
+    isRemoved: false,
+    words: state,
+    received,
+    spoken: `${state}, has ${received} items`,
+    share: sentCount / total,
+  };
 }
 
 /**
@@ -79,10 +85,12 @@ export function tallyVoters(replica: ReplicaFrame, frame: Frame, ids: readonly n
 export function tallyResponsiveVoters(replica: ReplicaFrame, frame: Frame): readonly QuorumTally[] {
   const { replicaId, alive, status } = replica;
   if (frame.group === undefined || frame.controller || !alive || status.role !== "leader") return [];
-  const since = frame.virtualNow - frame.config.cluster.electionTimeout.max;
-  const isUp = (id: number) => frame.replicas.some((one) => one.replicaId === id && one.alive);
-  const heard = status.progress.filter((peer) => (peer.heardAt ?? -Infinity) >= since && isUp(peer.replicaId));
-  return tallyVoters(replica, frame, [replicaId, ...heard.map((peer) => peer.replicaId)]);
+  const heardSince = frame.virtualNow - frame.config.cluster.electionTimeout.max;
+  const isUp = (id: number) => frame.replicas.some((candidate) => candidate.replicaId === id && candidate.alive);
+  const responsivePeers = status.progress.filter(
+    (peer) => (peer.heardAt ?? -Infinity) >= heardSince && isUp(peer.replicaId),
+  );
+  return tallyVoters(replica, frame, [replicaId, ...responsivePeers.map((peer) => peer.replicaId)]);
 }
 
 /** Space for the divider that marks the majority. */
@@ -90,17 +98,17 @@ const DIVIDER_WIDTH = 5;
 
 /** One square for each voter, filled if it answers, and a line after the majority; at most `width` by `height` large. */
 export function buildQuorumIcons(rows: readonly QuorumTally[], width: number, height: number): InlineIcons {
-  const most = Math.max(...rows.map(({ voters }) => voters));
+  const maxVoters = Math.max(...rows.map(({ voters }) => voters));
   const tall = height / rows.length;
-  const step = Math.min(rows.length === 1 ? tall - 2 : tall, (width - DIVIDER_WIDTH) / most);
+  const step = Math.min(rows.length === 1 ? tall - 2 : tall, (width - DIVIDER_WIDTH) / maxVoters);
   const side = step - 3;
-  const drawn = rows.map(({ voters, held, needed }, row) => {
+  const rowPaths = rows.map(({ voters, held, needed }, row) => {
     const top = row * tall;
     const square = (x: number) =>
       `M${x + 1 + (x < (needed - 0.5) * step ? 0 : DIVIDER_WIDTH)} ${top + (tall - side) / 2}h${side}v${side}h${-side}z`;
     const line = `M${needed * step + 1.25} ${top + 0.5}h1.5v${tall - 1}h-1.5z`;
     return { filled: repeatPath(square, step, 0, held) + line, hollow: repeatPath(square, step, held, voters - held) };
   });
-  const [filled, hollow] = [drawn.map((row) => row.filled).join(""), drawn.map((row) => row.hollow).join("")];
-  return { kind: "voters", width: most * step + DIVIDER_WIDTH, height, filled, hollow };
+  const [filled, hollow] = [rowPaths.map((row) => row.filled).join(""), rowPaths.map((row) => row.hollow).join("")];
+  return { kind: "voters", width: maxVoters * step + DIVIDER_WIDTH, height, filled, hollow };
 }

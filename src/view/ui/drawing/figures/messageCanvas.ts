@@ -50,9 +50,9 @@ interface PlacedMessage extends ColouredMessage {
 }
 
 /** How much longer a burst stays visible with reduced motion. */
-const STILL_FACTOR = 4;
+const STATIC_BURST_FACTOR = 4;
 /** The animation progress at which a static burst is drawn. */
-const STILL_SHARE = 0.55;
+const STATIC_BURST_PROGRESS = 0.55;
 const MAX_BURSTS = 200;
 const RING_RADIUS = 17;
 const BURST_STEPS = 12;
@@ -62,7 +62,7 @@ const CLEARANCE = 28;
 const MAX_REPAINT_DELAY_MS = 40;
 
 /** What was last painted. `topSpeed` is its fastest message's speed, in CSS pixels per virtual microsecond. */
-interface Painting {
+interface LastPaint {
   readonly at: number;
   readonly layout: MessageArea;
   readonly chosen: number | undefined;
@@ -76,8 +76,8 @@ export class MessageCanvas {
   readonly #bursts = new Map<number, PlacedMessage>();
   readonly #sprites: MessageSprites;
   #isBlank = true;
-  #drawn = "";
-  #painting: Painting | undefined;
+  #drawnKey = "";
+  #lastPaint: LastPaint | undefined;
   #palette: Palette | undefined;
   #hues: TermHues = defaultTermHue;
   #runId = 0;
@@ -93,25 +93,29 @@ export class MessageCanvas {
     const context = this.#context;
     if (context === null) return;
     if (frame.runId !== this.#runId) this.#bursts.clear();
-    if (frame.runId !== this.#runId || options.palette !== this.#palette) this.#painting = undefined;
+    if (frame.runId !== this.#runId || options.palette !== this.#palette) this.#lastPaint = undefined;
     this.#runId = frame.runId;
     const { tooQuick, palette, resolution, chosen, labelled } = options;
-    const resized = fitCanvas(this.#canvas, layout.size, resolution);
-    if (palette !== this.#palette) this.#drawn = "";
+    const wasResized = fitCanvas(this.#canvas, layout.size, resolution);
+    if (palette !== this.#palette) this.#drawnKey = "";
     this.#palette = palette;
     this.#hues = options.hues ?? defaultTermHue;
-    const moved = this.#moveBursts(frame, layout);
+    const haveBurstsMoved = this.#moveBursts(frame, layout);
     const rest = labelled?.size ? { ...frame, flights: frame.flights.filter(({ id }) => !labelled.has(id)) } : frame;
     const flights = tooQuick ? [] : rest.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
     this.#collectBursts(rest, layout, options);
     const isEmpty = flights.length === 0 && this.#bursts.size === 0;
     const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.wall, chosen].join();
-    if (!resized && !moved && (isEmpty ? this.#isBlank : state === this.#drawn && this.#painting?.layout === layout))
+    if (
+      !wasResized &&
+      !haveBurstsMoved &&
+      (isEmpty ? this.#isBlank : state === this.#drawnKey && this.#lastPaint?.layout === layout)
+    )
       return;
-    const isMerelyMoving = !resized && !moved && !isEmpty && !this.#isBlank && this.#bursts.size === 0;
-    if (isMerelyMoving && this.#isWithinPixel(frame, flights, layout, options)) return;
-    this.#painting = { at: frame.virtualNow, layout, chosen, topSpeed: findTopSpeed(flights, layout) };
-    this.#drawn = state;
+    const isMotionOnly = !wasResized && !haveBurstsMoved && !isEmpty && !this.#isBlank && this.#bursts.size === 0;
+    if (isMotionOnly && this.#isWithinPixel(frame, flights, layout, options)) return;
+    this.#lastPaint = { at: frame.virtualNow, layout, chosen, topSpeed: findTopSpeed(flights, layout) };
+    this.#drawnKey = state;
     this.#isBlank = isEmpty;
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
     context.clearRect(0, 0, layout.size.width, layout.size.height);
@@ -123,38 +127,38 @@ export class MessageCanvas {
 
   /** True during playback if no message has moved by a whole device pixel since the last painting. */
   #isWithinPixel(frame: Frame, flights: readonly MessageFrame[], layout: MessageArea, options: DrawOptions): boolean {
-    const painting = this.#painting;
-    if (!frame.playing || painting?.layout !== layout || painting.chosen !== options.chosen) return false;
-    const elapsed = frame.virtualNow - painting.at;
+    const lastPaint = this.#lastPaint;
+    if (!frame.playing || lastPaint?.layout !== layout || lastPaint.chosen !== options.chosen) return false;
+    const elapsed = frame.virtualNow - lastPaint.at;
     if (elapsed <= 0 || elapsed / 1_000 / frame.playbackRate > MAX_REPAINT_DELAY_MS) return false;
-    const sentSince = flights.filter(({ sentAt }) => sentAt > painting.at);
-    return Math.max(painting.topSpeed, findTopSpeed(sentSince, layout)) * elapsed * options.resolution < 1;
+    const newFlights = flights.filter(({ sentAt }) => sentAt > lastPaint.at);
+    return Math.max(lastPaint.topSpeed, findTopSpeed(newFlights, layout)) * elapsed * options.resolution < 1;
   }
 
   /** Moves bursts with their links, and returns whether any moved. A burst stays put when its partition heals. */
   #moveBursts(frame: Frame, layout: MessageArea): boolean {
     let hasMoved = false;
-    for (const [id, { flight, path: before }] of this.#bursts) {
+    for (const [id, { flight, path: oldPath }] of this.#bursts) {
       const path = layout.pathBetween(flight.from, flight.to);
-      if (path !== undefined && isSamePoint(path.a, before.a) && isSamePoint(path.b, before.b)) continue;
+      if (path !== undefined && isSamePoint(path.a, oldPath.a) && isSamePoint(path.b, oldPath.b)) continue;
       if (path === undefined) this.#bursts.delete(id);
-      else this.#bursts.set(id, placed(flight, path, frame, this.#hues));
+      else this.#bursts.set(id, placeMessage(flight, path, frame, this.#hues));
       hasMoved = true;
     }
     return hasMoved;
   }
 
   #collectBursts(frame: Frame, layout: MessageArea, { tooQuick, isStill }: DrawOptions): void {
-    const longest = isStill ? STILL_FACTOR : 1;
+    const longest = isStill ? STATIC_BURST_FACTOR : 1;
     const isVisible = ({ lostAt }: MessageFrame) => {
-      const share = lostAt === undefined ? -1 : burstProgress(lostAt, frame.virtualNow, frame.playbackRate);
-      return share >= 0 && share < longest;
+      const progress = lostAt === undefined ? -1 : burstProgress(lostAt, frame.virtualNow, frame.playbackRate);
+      return progress >= 0 && progress < longest;
     };
     for (const [id, { flight }] of this.#bursts) if (!isVisible(flight)) this.#bursts.delete(id);
     for (const flight of tooQuick ? [] : frame.flights) {
       if (this.#bursts.size >= MAX_BURSTS || this.#bursts.has(flight.id) || !isVisible(flight)) continue;
       const path = layout.pathBetween(flight.from, flight.to);
-      if (path !== undefined) this.#bursts.set(flight.id, placed(flight, path, frame, this.#hues));
+      if (path !== undefined) this.#bursts.set(flight.id, placeMessage(flight, path, frame, this.#hues));
     }
   }
 
@@ -166,35 +170,35 @@ export class MessageCanvas {
     options: DrawOptions,
   ): void {
     const { palette } = options;
-    const drawnWays = new Set(layout.links.map((link) => undirectedLinkKey(link.from, link.to)));
-    const all: PlacedMessage[] = [];
+    const drawnLinkKeys = new Set(layout.links.map((link) => undirectedLinkKey(link.from, link.to)));
+    const messages: PlacedMessage[] = [];
     for (const flight of flights) {
       const { from, to } = flight;
       const path = layout.pathBetween(from, to);
       if (path === undefined) continue;
-      all.push(placed(flight, path, frame, this.#hues));
+      messages.push(placeMessage(flight, path, frame, this.#hues));
       if (layout.isCrowd || !(isClient(from) || isClient(to))) continue;
       const key = undirectedLinkKey(from, to);
-      if (drawnWays.has(key)) continue;
+      if (drawnLinkKeys.has(key)) continue;
       // When a client talks to a replica that is not beside it, the line between them is drawn only during the message.
-      drawnWays.add(key);
+      drawnLinkKeys.add(key);
       drawTemporaryLink(context, path, palette);
     }
     const { resolution } = options;
     context.setTransform(1, 0, 0, 1, 0, 0);
-    for (const one of omitOverlappingHeartbeats(all, layout.sizes.messageScale))
-      this.#drawFlight(context, one, layout, options);
+    for (const message of omitOverlappingHeartbeats(messages, layout.sizes.messageScale))
+      this.#drawFlight(context, message, layout, options);
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
-    const chosen = all.find(({ flight }) => flight.id === options.chosen);
-    if (chosen !== undefined) drawRing(context, chosen.place, palette.ink);
+    const selected = messages.find(({ flight }) => flight.id === options.chosen);
+    if (selected !== undefined) drawRing(context, selected.place, palette.ink);
     const caption = decidingVoteCaption(frame);
-    const captioned = all.find(({ flight }) => flight.id === caption?.flightId);
-    if (caption === undefined || captioned === undefined) return;
-    const { x, y, heading } = captioned.place;
-    const { sentAt, deliverAt } = captioned.flight;
+    const captionedMessage = messages.find(({ flight }) => flight.id === caption?.flightId);
+    if (caption === undefined || captionedMessage === undefined) return;
+    const { x, y, heading } = captionedMessage.place;
+    const { sentAt, deliverAt } = captionedMessage.flight;
     // The text is on the longer part of the path; over the nearer replica it would be unreadable.
-    const isLate = frame.virtualNow - sentAt > (deliverAt - sentAt) / 2;
-    const isLeft = layout.sizes.isTerse ? x > layout.size.width / 2 + 40 : isLate === heading.x > 0;
+    const isPastHalfway = frame.virtualNow - sentAt > (deliverAt - sentAt) / 2;
+    const isLeft = layout.sizes.isTerse ? x > layout.size.width / 2 + 40 : isPastHalfway === heading.x > 0;
     context.textAlign = isLeft ? "right" : "left";
     drawLabel(context, caption.text, x + (isLeft ? -18 : 18), y, palette);
   }
@@ -205,20 +209,20 @@ export class MessageCanvas {
    */
   #drawFlight(
     context: CanvasRenderingContext2D,
-    one: PlacedMessage,
+    message: PlacedMessage,
     { sizes: { messageScale: scale } }: MessageArea,
     { palette, resolution }: DrawOptions,
   ): void {
-    const { flight, place } = one;
-    const half = messageRadius(flight, scale);
-    const room = place.room - half;
-    const hasWholeTail = room >= TAIL.length * scale;
-    if (!hasWholeTail && room > 2) {
+    const { flight, place } = message;
+    const radius = messageRadius(flight, scale);
+    const tailSpace = place.room - radius;
+    const hasWholeTail = tailSpace >= TAIL.length * scale;
+    if (!hasWholeTail && tailSpace > 2) {
       context.setTransform(resolution, 0, 0, resolution, place.x * resolution, place.y * resolution);
-      strokeTail(context, place.heading, half, room, one, palette);
+      strokeTail(context, place.heading, radius, tailSpace, message, palette);
       context.setTransform(1, 0, 0, 1, 0, 0);
     }
-    const sprite = this.#sprites.of(one, place.heading, hasWholeTail, { palette, scale, resolution });
+    const sprite = this.#sprites.of(message, place.heading, hasWholeTail, { palette, scale, resolution });
     if (sprite !== undefined) {
       const left = Math.round(place.x * resolution) - sprite.centre.x;
       context.drawImage(sprite.image, left, Math.round(place.y * resolution) - sprite.centre.y);
@@ -237,16 +241,16 @@ export class MessageCanvas {
     { sizes: { messageScale } }: MessageArea,
     { palette, isStill }: DrawOptions,
   ): void {
-    const share = burstProgress(flight.lostAt ?? 0, frame.virtualNow, frame.playbackRate);
+    const progress = burstProgress(flight.lostAt ?? 0, frame.virtualNow, frame.playbackRate);
     const isMark = isStill || !frame.playing;
-    const opened = isMark ? STILL_SHARE : Math.round(share * BURST_STEPS) / BURST_STEPS;
+    const burstSize = isMark ? STATIC_BURST_PROGRESS : Math.round(progress * BURST_STEPS) / BURST_STEPS;
     context.save();
     context.translate(x, y);
     context.scale(messageScale, messageScale);
     context.strokeStyle = palette.edge[hue] ?? palette.ink;
     context.lineWidth = TAIL.width;
-    context.globalAlpha = isMark ? 1 : Math.max(0.25, 1 - opened * 0.75);
-    context.stroke(canvasPath(burstPath(opened)));
+    context.globalAlpha = isMark ? 1 : Math.max(0.25, 1 - burstSize * 0.75);
+    context.stroke(canvasPath(burstPath(burstSize)));
     context.beginPath();
     context.moveTo(-heading.x * 13, -heading.y * 13);
     context.lineTo(-heading.x * (13 + TAIL.length), -heading.y * (13 + TAIL.length));
@@ -255,7 +259,12 @@ export class MessageCanvas {
   }
 }
 
-function placed(flight: MessageFrame, path: LinkPath, { virtualNow, config }: Frame, hues: TermHues): PlacedMessage {
+function placeMessage(
+  flight: MessageFrame,
+  path: LinkPath,
+  { virtualNow, config }: Frame,
+  hues: TermHues,
+): PlacedMessage {
   return {
     flight,
     path,
@@ -278,17 +287,19 @@ function findTopSpeed(flights: readonly MessageFrame[], layout: MessageArea): nu
 }
 
 /** Drops heartbeats that would cover a message carrying entries on the same link. */
-function omitOverlappingHeartbeats(all: readonly PlacedMessage[], scale: number): readonly PlacedMessage[] {
-  const entries = all.filter(({ flight }) => flight.shape === "entries");
-  const covers = ({ flight, place }: PlacedMessage, other: PlacedMessage) =>
+function omitOverlappingHeartbeats(messages: readonly PlacedMessage[], scale: number): readonly PlacedMessage[] {
+  const entries = messages.filter(({ flight }) => flight.shape === "entries");
+  const overlaps = ({ flight, place }: PlacedMessage, other: PlacedMessage) =>
     other.flight.to === flight.to &&
     other.flight.from === flight.from &&
     Math.hypot(place.x - other.place.x, place.y - other.place.y) < CLEARANCE * scale;
-  return all.filter((one) => one.flight.shape !== "heartbeat" || !entries.some((other) => covers(one, other)));
+  return messages.filter(
+    (message) => message.flight.shape !== "heartbeat" || !entries.some((otherEntry) => overlaps(message, otherEntry)),
+  );
 }
 
-function isSamePoint(one: Point, other: Point): boolean {
-  return one.x === other.x && one.y === other.y;
+function isSamePoint(a: Point, b: Point): boolean {
+  return a.x === b.x && a.y === b.y;
 }
 
 function drawTemporaryLink(context: CanvasRenderingContext2D, { a, b, control }: LinkPath, palette: Palette): void {
@@ -301,8 +312,8 @@ function drawTemporaryLink(context: CanvasRenderingContext2D, { a, b, control }:
   context.stroke();
 }
 
-function drawRing(context: CanvasRenderingContext2D, { x, y }: MessagePosition, ink: string): void {
-  context.strokeStyle = ink;
+function drawRing(context: CanvasRenderingContext2D, { x, y }: MessagePosition, colour: string): void {
+  context.strokeStyle = colour;
   context.lineWidth = 2;
   context.beginPath();
   context.arc(x, y, RING_RADIUS, 0, 2 * Math.PI);

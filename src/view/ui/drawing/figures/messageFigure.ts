@@ -24,10 +24,10 @@ export interface MessageUiState {
 
 /** The labels in one layout. */
 export interface MessageLabelLayer {
-  /** Called in key frames only, because it measures elements. `chosen` is the id of the selected message. */
-  readonly prepare: (frame: Frame, interest: MessageUiState, chosen: number | undefined) => void;
+  /** Called in key frames only, because it measures elements. `selectedId` is the id of the selected message. */
+  readonly prepare: (frame: Frame, uiState: MessageUiState, selectedId: number | undefined) => void;
   /** Returns the boxes of the labelled messages, by message id. */
-  readonly draw: (frame: Frame, linkLabels: readonly Box[], tooQuick: boolean) => ReadonlyMap<number, Box>;
+  readonly draw: (frame: Frame, linkLabels: readonly Box[], isTooFast: boolean) => ReadonlyMap<number, Box>;
   readonly remove: () => void;
 }
 
@@ -39,7 +39,7 @@ export class MessageFigure {
   #layer: MessageLabelLayer | undefined;
   #labels: ReadonlyMap<number, Box> | undefined;
   /** Id of the message that has a ring. */
-  #chosen: number | undefined;
+  #selectedId: number | undefined;
 
   constructor(svg: Element, nodes: Element, canvas: HTMLCanvasElement) {
     this.#parents = [svg, nodes];
@@ -48,44 +48,49 @@ export class MessageFigure {
   }
 
   /** Call this in each key frame, before `draw`. */
-  prepare(frame: Frame, layout: StageLayout, interest: MessageUiState): void {
-    const { selection, inspected, message, following, createLabelLayer } = interest;
+  prepare(frame: Frame, layout: StageLayout, uiState: MessageUiState): void {
+    const { selection, inspected, message, following, createLabelLayer } = uiState;
     if (layout !== this.#layout || createLabelLayer === undefined) {
       this.#layer?.remove();
       this.#layer = undefined;
     }
     this.#layout = layout;
     this.#layer ??= createLabelLayer?.(...this.#parents, layout);
-    const wanted = inspected?.kind === "message" ? inspected : selection;
-    const chosen =
-      wanted?.kind === "message"
-        ? frame.flights.find(({ id, sentAt }) => id === wanted.flight && sentAt === wanted.sentAt)?.id
+    const target = inspected?.kind === "message" ? inspected : selection;
+    const selectedId =
+      target?.kind === "message"
+        ? frame.flights.find(({ id, sentAt }) => id === target.flight && sentAt === target.sentAt)?.id
         : undefined;
-    this.#chosen = message ?? chosen;
-    this.#layer?.prepare(frame, interest, chosen);
+    this.#selectedId = message ?? selectedId;
+    this.#layer?.prepare(frame, uiState, selectedId);
     writeAttribute(this.#element, "data-labelled", this.#layer && "");
     writeAttribute(this.#element, "data-dimmed", following && "");
   }
 
   draw(frame: Frame, linkLabels: readonly Box[], options: Omit<DrawOptions, "chosen">): void {
     if (this.#layout === undefined) return;
-    const labelled = this.#layer?.draw(frame, linkLabels, options.tooQuick);
-    this.#labels = labelled;
-    this.#canvas.draw(frame, this.#layout, { ...options, labelled, hues: stageHues(frame), chosen: this.#chosen });
+    const labelledMessages = this.#layer?.draw(frame, linkLabels, options.tooQuick);
+    this.#labels = labelledMessages;
+    this.#canvas.draw(frame, this.#layout, {
+      ...options,
+      labelled: labelledMessages,
+      hues: stageHues(frame),
+      chosen: this.#selectedId,
+    });
   }
 
-  /** The message whose label is at `at`, or else the nearest one within `reach` CSS pixels. */
-  findAt({ flights, virtualNow }: Frame, at: Point, reach: number): MessageFrame | undefined {
+  /** The message whose label is at `point`, or else the nearest one within `radius` CSS pixels. */
+  findAt({ flights, virtualNow }: Frame, point: Point, radius: number): MessageFrame | undefined {
     let nearest: MessageFrame | undefined;
-    let least = reach;
+    let minDistance = radius;
     for (const flight of flights) {
       const path = isInFlight(flight, virtualNow) ? this.#layout?.pathBetween(flight.from, flight.to) : undefined;
       const label = this.#labels?.get(flight.id);
-      if (label && contains(label, at)) return flight;
+      if (label && contains(label, point)) return flight;
       if (path === undefined || label) continue;
-      const place = locateMessage(path, flight, virtualNow);
-      const distance = Math.hypot(place.x - at.x, place.y - at.y);
-      if (distance <= least) [nearest, least] = [flight, distance];
+      const position = locateMessage(path, flight, virtualNow);
+      const distance = Math.hypot(position.x - point.x, position.y - point.y);
+      if (distance <= minDistance) [nearest, minDistance] = [flight, distance];
     }
     return nearest;
   }

@@ -39,23 +39,23 @@ interface MessageGlyph {
 /** Makes a shape that has a part for each paint in `paths`, in the order of {@link PAINTS}. */
 function defineGlyph(
   name: string,
-  half: number,
+  radius: number,
   paths: Partial<Readonly<Record<ShapePart["paint"], string>>>,
-  more: Partial<MessageGlyph> = {},
+  overrides: Partial<MessageGlyph> = {},
 ): MessageGlyph {
   const parts = PAINTS.flatMap((paint) => {
     const { [paint]: d } = paths;
     return d === undefined ? [] : [{ d, paint }];
   });
-  return { parts, letter: undefined, turns: false, neutral: false, half, name, ...more };
+  return { parts, letter: undefined, turns: false, neutral: false, half: radius, name, ...overrides };
 }
 
 const DIAMOND = "M0-9.5L9.5 0L0 9.5L-9.5 0Z";
 const RING = circle(8.5);
-const TICK = "M-4 .3L-1.2 3.2L4-2.8";
+const CHECK_MARK_PATH = "M-4 .3L-1.2 3.2L4-2.8";
 const TRIANGLE = "M-7-8L9 0L-7 8Z";
-const TURNS = { turns: true };
-const DART = "M-7-6H1L7 0L1 6H-7L-2 0Z";
+const ROTATING = { turns: true };
+const ARROWHEAD_PATH = "M-7-6H1L7 0L1 6H-7L-2 0Z";
 const CONTROL = { turns: true, neutral: true };
 
 function circle(radius: number): string {
@@ -67,16 +67,16 @@ function square(x: number, y: number, side: number): string {
 }
 
 /** A ring with `count` equal pieces, which stands for the hash ranges of a replica. */
-function brokenRing(radius: number, count: number): string {
-  const point = (share: number) => {
-    const angle = share * 2 * Math.PI;
+function segmentedRing(radius: number, count: number): string {
+  const point = (fraction: number) => {
+    const angle = fraction * 2 * Math.PI;
     return `${(Math.sin(angle) * radius).toFixed(2)} ${(-Math.cos(angle) * radius).toFixed(2)}`;
   };
-  const pieces = Array.from({ length: count }, (_, at) => {
-    const [from, to] = [(at + 0.22) / count, (at + 0.78) / count];
+  const arcs = Array.from({ length: count }, (_, index) => {
+    const [from, to] = [(index + 0.22) / count, (index + 0.78) / count];
     return `M${point(from)}A${radius} ${radius} 0 0 1 ${point(to)}`;
   });
-  return pieces.join("");
+  return arcs.join("");
 }
 
 /** A message of a client: a pill with a letter or a sign. */
@@ -85,22 +85,22 @@ function clientGlyph(name: string, letter: string | undefined, line?: string): M
   return defineGlyph(name, 15, line === undefined ? { paper: pill } : { paper: pill, line }, { letter, neutral: true });
 }
 
-const [ENVELOPE, FLAP] = envelopePaths(20, 14);
+const [ENVELOPE, ENVELOPE_FLAP] = envelopePaths(20, 14);
 
 /** The squares for the log entries in a message. Lengths are in CSS pixels; `most` limits their number. */
 const ENTRY = { side: 12, gap: 2.5, most: 3 };
 
 /** Half the length in CSS pixels of the row of squares for this number of log entries. */
 export function entriesHalfWidth(entries: number): number {
-  const shown = Math.max(1, Math.min(ENTRY.most, entries));
-  return (shown * ENTRY.side + (shown - 1) * ENTRY.gap) / 2;
+  const shownCount = Math.max(1, Math.min(ENTRY.most, entries));
+  return (shownCount * ENTRY.side + (shownCount - 1) * ENTRY.gap) / 2;
 }
 
 /** A row of squares for this number of log entries, in the direction of travel. */
 export function entryParts(entries: number): readonly ShapePart[] {
   const left = -entriesHalfWidth(entries);
-  return Array.from({ length: Math.max(1, Math.min(ENTRY.most, entries)) }, (_, at) => ({
-    d: square(left + at * (ENTRY.side + ENTRY.gap), -ENTRY.side / 2, ENTRY.side),
+  return Array.from({ length: Math.max(1, Math.min(ENTRY.most, entries)) }, (_, index) => ({
+    d: square(left + index * (ENTRY.side + ENTRY.gap), -ENTRY.side / 2, ENTRY.side),
     paint: "solid",
   }));
 }
@@ -119,10 +119,10 @@ export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
   voteRequest: defineGlyph("vote request", 9.5, { paper: DIAMOND }),
   voteGranted: defineGlyph("vote", 9.5, { solid: DIAMOND }),
   voteRefused: defineGlyph("vote denied", 9.5, { paper: DIAMOND, line: "M-8 6L6-8" }),
-  handover: defineGlyph("leadership transfer", 9.5, { solid: DIAMOND, mark: "M-4 0H4M.5-3.5L4 0L.5 3.5" }, TURNS),
+  handover: defineGlyph("leadership transfer", 9.5, { solid: DIAMOND, mark: "M-4 0H4M.5-3.5L4 0L.5 3.5" }, ROTATING),
   heartbeat: defineGlyph("heartbeat", 6, { solid: circle(6) }),
   entries: defineGlyph("entries", entriesHalfWidth(2), {}, { turns: true, parts: entryParts(2) }),
-  accepted: defineGlyph("accepted", 8.5, { paper: RING, line: TICK }),
+  accepted: defineGlyph("accepted", 8.5, { paper: RING, line: CHECK_MARK_PATH }),
   refused: defineGlyph("rejected", 8.5, { paper: RING, line: "M-4 0H4" }),
   snapshot: defineGlyph(
     "snapshot chunk",
@@ -131,12 +131,12 @@ export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
       paper: square(-9, -9, 18),
       solid: square(-6, -6, 5) + square(1, -6, 5) + square(-6, 1, 5) + square(1, 1, 5),
     },
-    TURNS,
+    ROTATING,
   ),
-  probe: defineGlyph("replica query", 7, { paper: TRIANGLE }, TURNS),
-  probeReply: defineGlyph("replica reply", 7, { solid: TRIANGLE }, TURNS),
-  ping: defineGlyph("ping", 6, { paper: DART }, CONTROL),
-  pingReply: defineGlyph("ping reply", 6, { solid: DART }, CONTROL),
+  probe: defineGlyph("replica query", 7, { paper: TRIANGLE }, ROTATING),
+  probeReply: defineGlyph("replica reply", 7, { solid: TRIANGLE }, ROTATING),
+  ping: defineGlyph("ping", 6, { paper: ARROWHEAD_PATH }, CONTROL),
+  pingReply: defineGlyph("ping reply", 6, { solid: ARROWHEAD_PATH }, CONTROL),
   connectionClosed: defineGlyph(
     "connection closed",
     8.5,
@@ -144,25 +144,25 @@ export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
     { neutral: true },
   ),
   copy: defineGlyph("replicated write", 6, { solid: square(-6, -6, 12) }),
-  copied: defineGlyph("stored on disk", 8.5, { paper: RING, line: TICK }),
+  copied: defineGlyph("stored on disk", 8.5, { paper: RING, line: CHECK_MARK_PATH }),
   repair: defineGlyph("repair", 8, { solid: square(-8, -8, 16), mark: "M-4.5 0H4.5M0-4.5V4.5" }),
-  letter: defineGlyph("hinted handoff", 10, { solid: ENVELOPE, mark: FLAP }),
-  comparison: defineGlyph("anti-entropy", 8, { line: brokenRing(7, 6) }),
+  letter: defineGlyph("hinted handoff", 10, { solid: ENVELOPE, mark: ENVELOPE_FLAP }),
+  comparison: defineGlyph("anti-entropy", 8, { line: segmentedRing(7, 6) }),
   write: clientGlyph("write", "W"),
   read: clientGlyph("read", "R"),
   search: clientGlyph("search", "S"),
-  acknowledgement: clientGlyph("acknowledged", undefined, TICK),
+  acknowledgement: clientGlyph("acknowledged", undefined, CHECK_MARK_PATH),
   answer: clientGlyph("response", undefined, "M-5.5-3.5H5.5M-5.5 0H5.5M-5.5 3.5H1"),
   leaderQuestion: clientGlyph("leader lookup", "?"),
   redirect: clientGlyph("redirected", undefined, "M-5.5 4V-2.5H5M2-5.5L5-2.5L2 .5"),
 };
 
-/** The burst of a lost message as SVG path data. `share` is its progress from 0 to 1. */
-export function burstPath(share: number): string {
-  const from = 4 + 7 * share;
-  const to = from + 7 - 3 * share;
-  return Array.from({ length: 8 }, (_, at) => {
-    const angle = (at * Math.PI) / 4 + Math.PI / 8;
+/** The burst of a lost message as SVG path data. `fraction` is its progress from 0 to 1. */
+export function burstPath(fraction: number): string {
+  const from = 4 + 7 * fraction;
+  const to = from + 7 - 3 * fraction;
+  return Array.from({ length: 8 }, (_, index) => {
+    const angle = (index * Math.PI) / 4 + Math.PI / 8;
     const [x, y] = [Math.cos(angle), Math.sin(angle)];
     return `M${(x * from).toFixed(1)} ${(y * from).toFixed(1)}L${(x * to).toFixed(1)} ${(y * to).toFixed(1)}`;
   }).join("");

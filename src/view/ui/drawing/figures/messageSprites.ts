@@ -52,36 +52,36 @@ function tailColour({ flight, hue }: ColouredMessage, palette: Palette): string 
 const SHAPE_NUMBERS = new Map(Object.keys(MESSAGE_GLYPHS).map((shape, number) => [shape, number]));
 
 /** Packs what distinguishes two sprites into a number, which is much faster to look up than a string. */
-function spriteKey({ flight, hue }: ColouredMessage, turned: number, withTail: boolean): number {
+function spriteKey({ flight, hue }: ColouredMessage, headingStep: number, hasTail: boolean): number {
   const squares = flight.shape === "entries" ? Math.min(flight.entries, MAX_ENTRY_SQUARES) : 0;
   const shape = (hue * SHAPE_NUMBERS.size + (SHAPE_NUMBERS.get(flight.shape) ?? 0)) * (MAX_ENTRY_SQUARES + 1) + squares;
-  return (shape * (HEADING_STEPS + 1) + turned + HEADING_STEPS / 2) * 2 + Number(withTail);
+  return (shape * (HEADING_STEPS + 1) + headingStep + HEADING_STEPS / 2) * 2 + Number(hasTail);
 }
 
 export class MessageSprites {
   readonly #sprites = new Map<number, MessageSprite>();
-  readonly #owner: Document;
+  readonly #document: Document;
   #style: SpriteStyle | undefined;
 
-  constructor(owner: Document) {
-    this.#owner = owner;
+  constructor(ownerDocument: Document) {
+    this.#document = ownerDocument;
   }
 
   /** The picture of a message with or without its tail; undefined when the browser cannot draw one. */
-  of(hued: ColouredMessage, heading: Point, withTail: boolean, style: SpriteStyle): MessageSprite | undefined {
-    const { flight } = hued;
+  of(message: ColouredMessage, heading: Point, hasTail: boolean, style: SpriteStyle): MessageSprite | undefined {
+    const { flight } = message;
     this.#setStyle(style);
     const angle = Math.round((Math.atan2(heading.y, heading.x) / (2 * Math.PI)) * HEADING_STEPS);
-    const turned = withTail || MESSAGE_GLYPHS[flight.shape].turns ? angle : 0;
-    const key = spriteKey(hued, turned, withTail);
-    const known = this.#sprites.get(key);
-    if (known !== undefined) return known;
+    const headingStep = hasTail || MESSAGE_GLYPHS[flight.shape].turns ? angle : 0;
+    const key = spriteKey(message, headingStep, hasTail);
+    const cached = this.#sprites.get(key);
+    if (cached !== undefined) return cached;
     if (this.#sprites.size >= MAX_SPRITES) this.#sprites.clear();
-    const made = this.#make(hued, (turned / HEADING_STEPS) * 2 * Math.PI, withTail, style);
-    if (made === undefined) return undefined;
-    this.#sprites.set(key, made);
-    this.#convertToBitmap(key, made);
-    return made;
+    const sprite = this.#render(message, (headingStep / HEADING_STEPS) * 2 * Math.PI, hasTail, style);
+    if (sprite === undefined) return undefined;
+    this.#sprites.set(key, sprite);
+    this.#convertToBitmap(key, sprite);
+    return sprite;
   }
 
   /** Swaps a sprite's canvas for a bitmap, because the browser takes a snapshot of a canvas each time it is drawn. */
@@ -95,33 +95,36 @@ export class MessageSprites {
   }
 
   #setStyle(style: SpriteStyle): void {
-    const worn = this.#style;
+    const currentStyle = this.#style;
     const isSame =
-      worn?.palette === style.palette && worn.scale === style.scale && worn.resolution === style.resolution;
+      currentStyle?.palette === style.palette &&
+      currentStyle.scale === style.scale &&
+      currentStyle.resolution === style.resolution;
     if (!isSame) this.#sprites.clear();
     this.#style = style;
   }
 
-  #make(hued: ColouredMessage, angle: number, withTail: boolean, style: SpriteStyle): MessageSprite | undefined {
+  #render(message: ColouredMessage, angle: number, hasTail: boolean, style: SpriteStyle): MessageSprite | undefined {
     const { palette, scale, resolution } = style;
-    const half = messageRadius(hued.flight, scale);
-    const tail = withTail ? TAIL.length * scale : 0;
+    const radius = messageRadius(message.flight, scale);
+    const tail = hasTail ? TAIL.length * scale : 0;
     // The corners of a shape extend beyond its nominal size by a third at most, and by the width of its outline.
-    const body = half * 1.35 + LINE_WIDTH * scale + 1;
+    const body = radius * 1.35 + LINE_WIDTH * scale + 1;
     const heading = { x: Math.cos(angle), y: Math.sin(angle) };
     // Empty pixels take time to copy too, so the picture is longer only on the side of the tail.
-    const reach = (behind: number) => Math.ceil(Math.max(body, behind * (half + tail) + TAIL.width) * resolution);
-    const centre = { x: reach(heading.x), y: reach(heading.y) };
-    const image = this.#owner.createElement("canvas");
-    image.width = centre.x + reach(-heading.x);
-    image.height = centre.y + reach(-heading.y);
+    const extentOf = (backwardness: number) =>
+      Math.ceil(Math.max(body, backwardness * (radius + tail) + TAIL.width) * resolution);
+    const centre = { x: extentOf(heading.x), y: extentOf(heading.y) };
+    const image = this.#document.createElement("canvas");
+    image.width = centre.x + extentOf(-heading.x);
+    image.height = centre.y + extentOf(-heading.y);
     const context = image.getContext("2d");
     if (context === null) return undefined;
     context.setTransform(resolution, 0, 0, resolution, centre.x, centre.y);
     context.lineCap = "round";
     context.lineJoin = "round";
-    if (withTail) strokeTail(context, heading, half, tail, hued, palette);
-    drawShape(context, hued, angle, style);
+    if (hasTail) strokeTail(context, heading, radius, tail, message, palette);
+    drawShape(context, message, angle, style);
     return { image, centre };
   }
 }
@@ -134,8 +137,8 @@ function drawShape(
 ): void {
   const { palette, scale } = style;
   const figure = MESSAGE_GLYPHS[flight.shape];
-  const worn = figure.neutral ? 0 : hue;
-  const fills = { solid: palette.hue[worn] ?? palette.ink, paper: palette.surface };
+  const effectiveHue = figure.neutral ? 0 : hue;
+  const fills = { solid: palette.hue[effectiveHue] ?? palette.ink, paper: palette.surface };
   context.save();
   context.scale(scale, scale);
   if (figure.turns) context.rotate(angle);
@@ -145,7 +148,7 @@ function drawShape(
       context.fill(canvasPath(d));
     }
     context.strokeStyle =
-      paint === "mark" ? (palette.on[worn] ?? palette.surface) : (palette.edge[worn] ?? palette.ink);
+      paint === "mark" ? (palette.on[effectiveHue] ?? palette.surface) : (palette.edge[effectiveHue] ?? palette.ink);
     context.lineWidth = paint === "solid" ? 1 : LINE_WIDTH;
     context.stroke(canvasPath(d));
   }
@@ -163,15 +166,15 @@ function drawShape(
 export function strokeTail(
   context: CanvasRenderingContext2D,
   heading: Point,
-  half: number,
+  radius: number,
   length: number,
-  hued: ColouredMessage,
+  message: ColouredMessage,
   palette: Palette,
 ): void {
-  context.strokeStyle = tailColour(hued, palette);
+  context.strokeStyle = tailColour(message, palette);
   context.lineWidth = TAIL.width;
   context.beginPath();
-  context.moveTo(-heading.x * half, -heading.y * half);
-  context.lineTo(-heading.x * (half + length), -heading.y * (half + length));
+  context.moveTo(-heading.x * radius, -heading.y * radius);
+  context.lineTo(-heading.x * (radius + length), -heading.y * (radius + length));
   context.stroke();
 }

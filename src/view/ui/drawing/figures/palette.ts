@@ -43,7 +43,8 @@ export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
   const token = (name: string) => style.getPropertyValue(name).trim();
   const colour = (name: string) => token(name) || "grey";
-  const ofTerms = (suffix: string) => Array.from({ length: GREY_HUE }, (_, at) => colour(`--term-${at + 1}${suffix}`));
+  const termColours = (suffix: string) =>
+    Array.from({ length: GREY_HUE }, (_, index) => colour(`--term-${index + 1}${suffix}`));
   const ink = colour("--ink");
   const font = token("--font") || "sans-serif";
   const face = `${LABEL_SIZE * (Number.parseFloat(token("--type")) || 1)}px ${font}`;
@@ -60,9 +61,9 @@ export function readPalette(element: Element): Palette {
     amberText: colour("--amber-text"),
     onAmber: colour("--on-amber"),
     red: colour("--red"),
-    hue: [ink, ...ofTerms("")],
-    on: [colour("--on-ink"), ...ofTerms("-on")],
-    edge: [ink, ...ofTerms("-edge")],
+    hue: [ink, ...termColours("")],
+    on: [colour("--on-ink"), ...termColours("-on")],
+    edge: [ink, ...termColours("-edge")],
     font,
     label: `450 ${face}`,
     strong: `600 ${face}`,

@@ -20,22 +20,22 @@ export function createPartitionFigure(parent: Element, isHealed = false) {
   });
   appendSvg(pattern, "rect", "", { width: 2.2, height: 6 });
   const element = appendSvg(parent, "g", "stage-partition", { opacity: isHealed ? 0.3 : undefined });
-  const solid = isHealed
+  const solidParts = isHealed
     ? []
     : [appendSvg(element, "path", "stage-partition-edge"), appendSvg(element, "path", "stage-partition-ground")];
   const hatch = appendSvg(element, "path", "", { "stroke-opacity": 0.5 });
   writeStyle(hatch, "stroke", `url(#${hatchId})`);
 
-  const draw = (wall: PartitionBoundary | undefined) => {
-    setVisible(element, wall !== undefined);
-    if (wall === undefined) return;
-    const { lines, marks, width } = wall;
+  const draw = (boundary: PartitionBoundary | undefined) => {
+    setVisible(element, boundary !== undefined);
+    if (boundary === undefined) return;
+    const { lines, marks, width } = boundary;
     const paths = [...lines, ...marks].map((line) =>
       line.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L"),
     );
     const d = paths.map((path) => `M${path}`).join("");
-    for (const [at, part] of [...solid, hatch].entries())
-      writeAttributes(part, { d, "stroke-width": at === 0 && !isHealed ? width + PARTITION_EDGE_WIDTH : width });
+    for (const [index, part] of [...solidParts, hatch].entries())
+      writeAttributes(part, { d, "stroke-width": index === 0 && !isHealed ? width + PARTITION_EDGE_WIDTH : width });
   };
 
   return { draw };

@@ -26,13 +26,13 @@ export interface LineDraft {
 export function createDragLabel(surface: HTMLElement) {
   const nodes = appendHtml(surface, "div", "stage-nodes", { "aria-hidden": "true" });
   const element = appendHtml(nodes, "span", "stage-label stage-draft-words strong medium", { hidden: "" });
-  const say = (text: string, at: Point, { width }: StageSize) => {
+  const setText = (text: string, point: Point, { width }: StageSize) => {
     writeText(element, text);
-    writeBox(element, at);
+    writeBox(element, point);
     // Shift the label in proportion to its position, which keeps it on the stage without measuring the text.
-    writeStyle(element, "translate", `${-100 * clampBetween(0, at.x / width, 1)}% -50%`);
+    writeStyle(element, "translate", `${-100 * clampBetween(0, point.x / width, 1)}% -50%`);
   };
-  return { element, say };
+  return { element, say: setText };
 }
 
 /** Appends the preview and returns a function that updates it. */
@@ -40,19 +40,19 @@ export function createPartitionPreview(surface: HTMLElement) {
   const element = appendSvg(surface, "svg", "stage-drawing stage-draft", { "aria-hidden": "true", display: "none" });
   const rest = appendSvg(element, "path", "faint", { "stroke-width": 3, "stroke-dasharray": "2 6" });
   const line = appendSvg(element, "path");
-  const words = createDragLabel(surface);
+  const label = createDragLabel(surface);
 
   return (draft: LineDraft | undefined, size: StageSize) => {
-    for (const part of [element, words.element]) setVisible(part, draft !== undefined);
+    for (const part of [element, label.element]) setVisible(part, draft !== undefined);
     if (draft === undefined) return;
     writeAttribute(element, "viewBox", `0 0 ${size.width} ${size.height}`);
     const { a, b, cut } = draft;
     const stage = { x: 0, y: 0, ...size };
-    const before = rayToEdge(a, direction(b, a), stage);
-    const behind = rayToEdge(b, direction(a, b), stage);
+    const lineStart = rayToEdge(a, direction(b, a), stage);
+    const lineEnd = rayToEdge(b, direction(a, b), stage);
     writeAttributes(line, { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, "stroke-width": cut === undefined ? 3 : 5 });
-    writeAttribute(rest, "d", `M${before.x} ${before.y}L${a.x} ${a.y}M${b.x} ${b.y}L${behind.x} ${behind.y}`);
-    const at = { x: clampBetween(0, b.x, size.width), y: b.y > 70 ? b.y - 30 : b.y + 34 };
-    words.say(cut?.words ?? "drag across a link", at, size);
+    writeAttribute(rest, "d", `M${lineStart.x} ${lineStart.y}L${a.x} ${a.y}M${b.x} ${b.y}L${lineEnd.x} ${lineEnd.y}`);
+    const point = { x: clampBetween(0, b.x, size.width), y: b.y > 70 ? b.y - 30 : b.y + 34 };
+    label.say(cut?.words ?? "drag across a link", point, size);
   };
 }

@@ -15,25 +15,26 @@ export function createQuorumArcFigure(parent: Element) {
   const element = appendSvg(parent, "g");
   const line = appendSvg(element, "path", "", { "stroke-width": 2.5 });
   const text = appendSvg(element, "text", "bold centred");
-  let shown: { readonly layout: StageLayout; readonly key: string } | undefined;
+  let lastDrawn: { readonly layout: StageLayout; readonly key: string } | undefined;
 
   const draw = (layout: StageLayout, frame: Frame) => {
     const leader = layout.mapScale === undefined ? undefined : findLiveLeader(frame);
     const { mode, writeQuorum } = frame.config.cluster;
-    const awaited = frame.replicas.find(({ replicaId }) => replicaId === leader)?.status.awaited;
-    const key = `${leader} ${mode} ${writeQuorum} ${awaited}`;
-    if (shown?.layout === layout && shown.key === key) return;
-    shown = { layout, key };
+    const awaitedIds = frame.replicas.find(({ replicaId }) => replicaId === leader)?.status.awaited;
+    const key = `${leader} ${mode} ${writeQuorum} ${awaitedIds}`;
+    if (lastDrawn?.layout === layout && lastDrawn.key === key) return;
+    lastDrawn = { layout, key };
     const { isTerse } = layout.sizes;
-    const room = isTerse ? LABEL_WIDTHS.terse : LABEL_WIDTHS.long;
-    const arc = leader === undefined ? undefined : layoutQuorumArc(layout, frame.config, leader, room, awaited);
+    const labelWidth = isTerse ? LABEL_WIDTHS.terse : LABEL_WIDTHS.long;
+    const arc =
+      leader === undefined ? undefined : layoutQuorumArc(layout, frame.config, leader, labelWidth, awaitedIds);
     setVisible(element, arc !== undefined);
     if (arc === undefined) return;
     const { from, to, radius, label, copies, waits } = arc;
     writeAttribute(line, "d", `M${from.x} ${from.y}A${radius} ${radius} 0 0 1 ${to.x} ${to.y}`);
     writeAttributes(text, { x: label.x, y: label.y });
     const price = formatLatency(micros(waits));
-    writeText(text, isTerse ? price : `${awaited ? "write" : `W = ${copies}`}: ${price}`);
+    writeText(text, isTerse ? price : `${awaitedIds ? "write" : `W = ${copies}`}: ${price}`);
   };
   return { draw };
 }

@@ -20,50 +20,50 @@ interface Placement {
 export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const body = createReplicaElement(parent, replicaId, createReplicaGlyph);
   const card = createReplicaCard(body.element, createLogFigure);
-  const lagDwell = new FlickerFilter();
-  const queueDwell = new FlickerFilter();
-  let at: Placement | undefined;
+  const lagFilter = new FlickerFilter();
+  const queueFilter = new FlickerFilter();
+  let placement: Placement | undefined;
 
-  const place = (replica: ReplicaLayout, sizes: StageSizes, all: readonly ReplicaLayout[]) => {
-    const namesFollower = all.filter(({ own }) => own === undefined).length <= SMALL_CLUSTER_SIZE;
-    at = { replica, sizes, namesFollower };
+  const place = (replica: ReplicaLayout, sizes: StageSizes, allReplicas: readonly ReplicaLayout[]) => {
+    const namesFollower = allReplicas.filter(({ own }) => own === undefined).length <= SMALL_CLUSTER_SIZE;
+    placement = { replica, sizes, namesFollower };
     body.place(replica, sizes);
     card.place(replica.card, sizes, replica.lossNote);
-    card.labelCells(replica === all[0] ? "log" : "");
+    card.labelCells(replica === allReplicas[0] ? "log" : "");
   };
 
   const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
-    if (at === undefined) return;
-    const { sizes, replica, namesFollower } = at;
+    if (placement === undefined) return;
+    const { sizes, replica, namesFollower } = placement;
     const { detail, isTerse, backlogLines, textSize, hasNote, cellWidth } = sizes;
     const { realNow, isUnhurried, glides, isOpen, gone } = attention;
-    const isPlain = detail === "plain";
+    const isPlainDetail = detail === "plain";
     // A learner's ring fills up as it catches up.
     body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined, !namesFollower);
     card.cells.draw(strip, glides);
     writeAttributes(card.cells.rule, { class: story.isLossPending ? "stage-at-risk" : "lost" });
-    const lag = lagDwell.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
-    const queueDepth = queueDwell.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
-    const said = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
-    if (!body.wordsWait(said, attention)) {
+    const lag = lagFilter.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
+    const queueDepth = queueFilter.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
+    const textKey = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
+    if (!body.wordsWait(textKey, attention)) {
       // The name of the log follows its last cell, which is not always at the end of the row.
-      const cells = isPlain ? strip.terms.findLastIndex((held) => held > 0) + 1 : strip.cells.length;
+      const cells = isPlainDetail ? strip.terms.findLastIndex((term) => term > 0) + 1 : strip.cells.length;
       card.widen(cells * cellWidth);
-      const [isFull, hasGoneLine] = [detail === "full", replica.lossNote !== undefined];
+      const [isFull, hasLossLine] = [detail === "full", replica.lossNote !== undefined];
       const facts = { lag, queueDepth, isTerse };
-      const text = isPlain
+      const text = isPlainDetail
         ? simpleCardText(story, {
             ...facts,
             backlogLines,
             textSize,
-            missing: strip.cells.filter(({ term }, slot) => term === 0 && strip.terms[slot]).length,
+            missing: strip.cells.filter(({ term }, index) => term === 0 && strip.terms[index]).length,
             gone,
-            hasGoneLine,
+            hasGoneLine: hasLossLine,
             hasCopyLabel: sizes.copy !== undefined,
             namesFollower: namesFollower && !sizes.hidesLog,
           })
         : detailedCardText(story, { ...facts, isFull, hasNote });
-      card.say(text, isPlain ? hasGoneLine : isFull || (detail === "short" && isOpen));
+      card.say(text, isPlainDetail ? hasLossLine : isFull || (detail === "short" && isOpen));
     }
     body.draw(story, attention);
   };

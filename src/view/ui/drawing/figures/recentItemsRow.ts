@@ -20,9 +20,9 @@ const THIN_STROKE_BELOW_PX = 16;
 export function createRecentItemsRow(parent: Element) {
   const element = appendSvg(parent, "g", "stage-items");
   // The row and the frame are in one group, so that the frame moves with its cell.
-  const whole = appendSvg(element, "g");
-  const row = appendSvg(whole, "g");
-  const frame = appendSvg(whole, "rect", "stage-item-frame", {
+  const group = appendSvg(element, "g");
+  const row = appendSvg(group, "g");
+  const frame = appendSvg(group, "rect", "stage-item-frame", {
     fill: "none",
     stroke: "currentColor",
     "stroke-width": 2,
@@ -30,7 +30,7 @@ export function createRecentItemsRow(parent: Element) {
   });
   const figures: ReturnType<typeof cellFigure>[] = [];
   let sizes: StageSizes | undefined;
-  let shown: readonly RecentItemCell[] = [];
+  let shownCells: readonly RecentItemCell[] = [];
 
   const resize = (next: StageSizes) => {
     sizes = next;
@@ -38,27 +38,32 @@ export function createRecentItemsRow(parent: Element) {
     writeAttribute(element, "data-fine", width < THIN_STROKE_BELOW_PX ? "" : undefined);
     for (const figure of figures.splice(0)) figure.group.remove();
     // The frame keeps close to a narrow cell, so that it does not hide the next cell.
-    const away = width >= THIN_STROKE_BELOW_PX ? 3 : 1;
-    writeAttributes(frame, { x: -away, y: -away, width: width + 2 * away, height: height + 2 * away });
+    const markOffset = width >= THIN_STROKE_BELOW_PX ? 3 : 1;
+    writeAttributes(frame, {
+      x: -markOffset,
+      y: -markOffset,
+      width: width + 2 * markOffset,
+      height: height + 2 * markOffset,
+    });
   };
 
-  /** Outlines the item whose id is `marked`. With `glides`, cells animate to their new positions. */
-  const draw = (cells: readonly RecentItemCell[], marked: string | undefined, glides: boolean) => {
+  /** Outlines the item whose id is `markedId`. With `isAnimated`, cells animate to their new positions. */
+  const draw = (cells: readonly RecentItemCell[], markedId: string | undefined, isAnimated: boolean) => {
     if (sizes === undefined) return;
     const { cellWidth: width } = sizes;
     while (figures.length < cells.length) figures.push(cellFigure(row, figures.length * width));
-    for (const [at, figure] of figures.entries()) {
-      const cell = cells[at];
+    for (const [index, figure] of figures.entries()) {
+      const cell = cells[index];
       setVisible(figure.group, cell !== undefined);
       if (cell !== undefined) figure.draw(cell, sizes);
     }
-    const place = marked === undefined ? -1 : cells.findIndex(({ id }) => id === marked);
-    setVisible(frame, place >= 0);
-    writeAttribute(frame, "transform", translate(place * width, 0));
+    const markedIndex = markedId === undefined ? -1 : cells.findIndex(({ id }) => id === markedId);
+    setVisible(frame, markedIndex >= 0);
+    writeAttribute(frame, "transform", translate(markedIndex * width, 0));
     const first = cells[0]?.id;
-    const steps = shown.findIndex(({ id }) => id === first);
-    if (glides && steps > 0) slideCells(whole, steps, width);
-    shown = cells;
+    const steps = shownCells.findIndex(({ id }) => id === first);
+    if (isAnimated && steps > 0) slideCells(group, steps, width);
+    shownCells = cells;
   };
 
   return { element, resize, draw };
@@ -73,12 +78,12 @@ function cellFigure(row: SVGGElement, x: number) {
     sign: appendSvg(group, "path", "stage-item-sign"),
     rule: appendSvg(group, "path", "lost", { "stroke-width": 4 }),
   };
-  let drawn = "";
+  let drawnKey = "";
 
   const draw = (cell: RecentItemCell, { cellWidth, cellHeight }: StageSizes) => {
     const key = `${cell.title} ${cell.look} ${cell.hue} ${cell.isDeleted} ${cell.isOverwritten}`;
-    if (key === drawn) return;
-    drawn = key;
+    if (key === drawnKey) return;
+    drawnKey = key;
     writeText(title, cell.title);
     writeAttributes(group, { "data-look": cell.look, "data-hue": cell.hue });
     const paths = itemCellPaths(cell, cellWidth, cellHeight);

@@ -41,12 +41,16 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const note = createTextLine(lower, "stage-note");
   const row = createTextLine(lower, "stage-row");
 
-  const place = ({ owner, side, align, lower: opened, ...box }: CardPlacement, sizes: StageSizes, lossNote?: Box) => {
+  const place = (
+    { owner, side, align, lower: expandedBox, ...box }: CardPlacement,
+    sizes: StageSizes,
+    lossNote?: Box,
+  ) => {
     const { detail, shows, isTerse, backlogLines, textSize, cellWidth, cellHeight } = sizes;
     // All places in a replica are measured from its centre.
     writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
-    const apart = detail === "short" ? opened : lossNote;
-    writeBox(lower, apart ? { x: apart.x - box.x, y: apart.y - box.y, width: apart.width } : {});
+    const lowerBox = detail === "short" ? expandedBox : lossNote;
+    writeBox(lower, lowerBox ? { x: lowerBox.x - box.x, y: lowerBox.y - box.y, width: lowerBox.width } : {});
     writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
     writeAttribute(element, "data-terse", isTerse ? "" : undefined);
     writeAttributes(element, { "data-follows": sizes.copy && "", "data-hides-log": sizes.hidesLog ? "" : undefined });
@@ -67,14 +71,14 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
     writeStyle(log, "--log-label", `${label === "" ? 0 : LOG_LABEL_WIDTH}px`);
   };
 
-  const say = (words: CardText, isOpen: boolean) => {
-    title.say(words.title);
-    backlog.say(words.backlog ?? []);
-    writeAttribute(element, "data-untitled", words.title.length === 0 ? "" : undefined);
-    note.say(words.note);
-    row.say(words.row);
+  const setText = (text: CardText, isOpen: boolean) => {
+    title.say(text.title);
+    backlog.say(text.backlog ?? []);
+    writeAttribute(element, "data-untitled", text.title.length === 0 ? "" : undefined);
+    note.say(text.note);
+    row.say(text.row);
     setVisible(lower, isOpen);
   };
 
-  return { element, drawing, cells, place, widen, labelCells, say };
+  return { element, drawing, cells, place, widen, labelCells, say: setText };
 }

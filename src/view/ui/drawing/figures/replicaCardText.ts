@@ -37,13 +37,13 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
     look: story.late === "" ? "faint" : "",
     signs: hasQueue && hasQueueLine(facts) ? buildQueueBlocks(queueDepth, story.owedByDead, facts.textSize) : undefined,
   };
-  const isGoneTold = gone > 0 && !hasGoneLine;
-  const loss = isGoneTold ? lostWritesSpan(story.name, gone, true) : buildLossSpan(story);
+  const showsLostInline = gone > 0 && !hasGoneLine;
+  const loss = showsLostInline ? lostWritesSpan(story.name, gone, true) : buildLossSpan(story);
   const state = stateOf(story);
   // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority, or an old
   // leader whose writes are only at risk.
   const keepsRole = hasMajority(story) || (state === "old leader" && story.isLossPending);
-  const isLossFirst = (isGoneTold || (isTerse && !keepsRole)) && loss.text !== "";
+  const isLossFirst = (showsLostInline || (isTerse && !keepsRole)) && loss.text !== "";
   // In a title that it shares with the queue, a follower's problems matter more than its role.
   const hidesState =
     isLossFirst || (state === "follower" && (!facts.namesFollower || (loss.text !== "" && !hasBacklogSpace(facts))));
@@ -75,11 +75,11 @@ function buildLossSpan({ lossWords, isLossPending }: ReplicaViewModel): TextSpan
 const MAX_QUEUE_BLOCKS = 11;
 
 /** One block for each queued entry. The blocks are hollow when the leader that owes the entries is dead. */
-function buildQueueBlocks(depth: number, isOwed: boolean, textSize: number): InlineIcons {
+function buildQueueBlocks(depth: number, isBlocked: boolean, textSize: number): InlineIcons {
   const count = Math.min(depth, MAX_QUEUE_BLOCKS + 2 - formatCount(depth).length);
   const [step, height] = [Math.round(textSize / 2), textSize - 3];
   const blocks = repeatPath((x) => `M${x + 0.5} 0.5h${step - 3}v${height - 1}h${3 - step}z`, step, 0, count);
-  return signs("pips", step * count - 2, height, isOwed ? "" : blocks, isOwed ? blocks : "");
+  return signs("pips", step * count - 2, height, isBlocked ? "" : blocks, isBlocked ? blocks : "");
 }
 
 /** Width and height of the voter icons, next to a word or on their own. */
@@ -113,14 +113,15 @@ const MAX_LOST_ICONS = 9;
 const TRUNCATED_LOST_ICONS = 6;
 
 /** A crossed-out square for each lost write that only this replica had, with a caption. */
-function lostWritesSpan(name: string, gone: number, isShort: boolean): TextSpan {
-  const shown = isShort ? 1 : gone > MAX_LOST_ICONS ? TRUNCATED_LOST_ICONS : gone;
+function lostWritesSpan(name: string, lostCount: number, isCompact: boolean): TextSpan {
+  const iconCount = isCompact ? 1 : lostCount > MAX_LOST_ICONS ? TRUNCATED_LOST_ICONS : lostCount;
   const square = (x: number) => `M${x + 1} 1h12v12h-12zl12 12m-12 0l12-12`;
-  const these = gone === 1 ? "this" : gone > MAX_LOST_ICONS ? `these ${formatCount(gone)} writes` : "these";
+  const subject =
+    lostCount === 1 ? "this" : lostCount > MAX_LOST_ICONS ? `these ${formatCount(lostCount)} writes` : "these";
   return {
-    text: isShort ? `× ${gone} lost` : `only ${name} had ${these}`,
+    text: isCompact ? `× ${lostCount} lost` : `only ${name} had ${subject}`,
     look: "lost strong small",
-    signs: signs("cross", 14 * shown, 14, "", repeatPath(square, 14, 0, shown)),
+    signs: signs("cross", 14 * iconCount, 14, "", repeatPath(square, 14, 0, iconCount)),
   };
 }
 
@@ -134,7 +135,7 @@ interface DetailedCardOptions extends ReplicaBacklog {
 /** Protocol marks show all of a replica's metrics. */
 export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOptions): CardText {
   const { lag, queueDepth, isFull, hasNote } = facts;
-  const isNoted = hasNote || story.note.kind !== "plain";
+  const showsNote = hasNote || story.note.kind !== "plain";
   const { apart } = story;
   if (apart !== undefined && facts.isTerse) return { title: [{ text: apart.words, look: "small" }], note: [], row: [] };
   // With one line below the log, a long lag takes that line, and writes at risk move to the title.
@@ -146,8 +147,8 @@ export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOpt
     };
   return {
     title: buildDetailedTitle(story, facts),
-    note: isNoted ? [recordWord(story)] : [],
-    row: hasNote || !isNoted ? rowOf(story, isFull ? lag : "", queueDepth) : [],
+    note: showsNote ? [recordWord(story)] : [],
+    row: hasNote || !showsNote ? rowOf(story, isFull ? lag : "", queueDepth) : [],
   };
 }
 
@@ -155,8 +156,8 @@ export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOpt
 function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions): readonly TextSpan[] {
   const { lag, queueDepth, isFull, isTerse } = facts;
   const { apart, answering, shape } = story;
-  const isLate = !isFull && lag !== "";
-  if (isLate && !isTerse && story.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(story))
+  const showsLag = !isFull && lag !== "";
+  if (showsLag && !isTerse && story.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(story))
     return [
       { text: `lag ${lag}`, look: "stage-badge small" },
       {
@@ -164,14 +165,14 @@ function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions)
         look: "strong small",
       },
     ];
-  const isNamed = (isFull || shape === "dead") && !apart?.isRemoved;
+  const showsRole = (isFull || shape === "dead") && !apart?.isRemoved;
   const queue = `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
   return [
-    { text: isNamed ? story.name : "", look: "stage-name" },
+    { text: showsRole ? story.name : "", look: "stage-name" },
     { text: "", signs: answering.length === 0 ? undefined : buildQuorumIcons(answering, isTerse ? 52 : 84, 20) },
-    { text: apart?.words ?? (isLate && shape === "follower" ? "" : titleState(story, facts)), look: "quiet small" },
-    { text: isLate ? lag : "", look: "stage-badge" },
-    { text: isLate && queueDepth > 0 ? queue : "", look: "quiet strong small" },
+    { text: apart?.words ?? (showsLag && shape === "follower" ? "" : titleState(story, facts)), look: "quiet small" },
+    { text: showsLag ? lag : "", look: "stage-badge" },
+    { text: showsLag && queueDepth > 0 ? queue : "", look: "quiet strong small" },
   ];
 }
 
@@ -192,7 +193,7 @@ function recordWord({ note, isLossPending }: ReplicaViewModel): TextSpan {
       look: isLossPending ? "warning strong" : "lost strong",
       signs: signs("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9"),
     };
-  const bar = (share: number) => `M0 0H${56 * Math.max(0, Math.min(1, share))}V7H0Z`;
+  const bar = (fraction: number) => `M0 0H${56 * Math.max(0, Math.min(1, fraction))}V7H0Z`;
   return { text, look: "faint", signs: signs("progress", 56, 7, bar(note.share), bar(1)) };
 }
 
@@ -201,12 +202,19 @@ function rowOf(story: ReplicaViewModel, lag: string, queueDepth: number): readon
   const { votes, owedByDead, hue, unapplied } = story;
   const badge = { text: lag === "" ? "" : `lag ${lag}`, look: "stage-badge" };
   if (votes !== undefined) {
-    const all = Math.max(votes.needed, votes.held);
+    const iconCount = Math.max(votes.needed, votes.held);
     const diamond = (x: number) => `M${x + 8} 1l7 7l-7 7l-7-7Z`;
-    const held = repeatPath(diamond, 19, 0, votes.held);
-    const drawn = signs("votes", 19 * all, 16, held, repeatPath(diamond, 19, votes.held, all - votes.held), hue);
+    const filledPath = repeatPath(diamond, 19, 0, votes.held);
+    const icons = signs(
+      "votes",
+      19 * iconCount,
+      16,
+      filledPath,
+      repeatPath(diamond, 19, votes.held, iconCount - votes.held),
+      hue,
+    );
     // "votes" is a separate span so that it can be dropped. The diamonds convey it too.
-    return [badge, { text: `${votes.held} of ${votes.needed}`, look: "strong", signs: drawn }, { text: "votes" }];
+    return [badge, { text: `${votes.held} of ${votes.needed}`, look: "strong", signs: icons }, { text: "votes" }];
   }
   if (queueDepth > 0)
     return [

@@ -49,24 +49,24 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
 ) {
   const element = appendHtml(parent, "div", "stage-replica", { ...MENU_BUTTON_ATTRIBUTES, "data-replica": replicaId });
   const glyph = makeGlyph(appendSvg(element, "svg", "stage-disc", { "aria-hidden": "true" }));
-  const plate = createFaultBadge(element);
-  let namedAt = Number.NEGATIVE_INFINITY;
-  let worded: { at: number; key: string } | undefined;
+  const faultBadge = createFaultBadge(element);
+  let nameUpdatedAt = Number.NEGATIVE_INFINITY;
+  let lastTextUpdate: { at: number; key: string } | undefined;
 
-  const place = (at: ReplicaLayout, sizes: StageSizes): void => {
-    writeBox(element, { x: at.x, y: at.y });
-    writeStyle(element, "--touch", `${Math.round(at.touch)}px`);
-    plate.place(at);
-    worded = undefined;
+  const place = (layout: ReplicaLayout, sizes: StageSizes): void => {
+    writeBox(element, { x: layout.x, y: layout.y });
+    writeStyle(element, "--touch", `${Math.round(layout.touch)}px`);
+    faultBadge.place(layout);
+    lastTextUpdate = undefined;
     glyph.resize(sizes);
   };
 
-  /** Whether to skip this text update. A change of `said` or of the card's expansion is never skipped. */
-  const wordsWait = (said: string, { isOpen, realNow, isStill }: ReplicaUiState): boolean => {
-    const key = `${said} ${isOpen}`;
-    const age = realNow - (worded?.at ?? Number.NEGATIVE_INFINITY);
-    if (!isStill && worded?.key === key && age >= 0 && age < TEXT_UPDATE_INTERVAL_MS) return true;
-    worded = { at: realNow, key };
+  /** Whether to skip this text update. A change of `textKey` or of the card's expansion is never skipped. */
+  const isTextThrottled = (textKey: string, { isOpen, realNow, isStill }: ReplicaUiState): boolean => {
+    const key = `${textKey} ${isOpen}`;
+    const age = realNow - (lastTextUpdate?.at ?? Number.NEGATIVE_INFINITY);
+    if (!isStill && lastTextUpdate?.key === key && age >= 0 && age < TEXT_UPDATE_INTERVAL_MS) return true;
+    lastTextUpdate = { at: realNow, key };
     return false;
   };
 
@@ -74,15 +74,15 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
     { accessibleName, faults, apart }: NodeFacts,
     { isSelected, isOpen, isFocusStop, isStill, realNow, indexText, copyText }: ReplicaUiState,
   ): void => {
-    plate.draw(faults, isOpen);
+    faultBadge.draw(faults, isOpen);
     writeAttribute(element, "data-apart", apart && (apart.isRemoved ? "removed" : "joins"));
     writeAttribute(element, "data-selected", isSelected ? "" : undefined);
     writeAttribute(element, "data-open", isOpen ? "" : undefined);
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
-    if (!isStill && realNow - namedAt < ARIA_LABEL_INTERVAL_MS && realNow >= namedAt) return;
-    namedAt = realNow;
+    if (!isStill && realNow - nameUpdatedAt < ARIA_LABEL_INTERVAL_MS && realNow >= nameUpdatedAt) return;
+    nameUpdatedAt = realNow;
     writeAttribute(element, "aria-label", [accessibleName, indexText, copyText].filter(Boolean).join(", "));
   };
 
-  return { element, glyph, place, wordsWait, draw, remove: () => element.remove() };
+  return { element, glyph, place, wordsWait: isTextThrottled, draw, remove: () => element.remove() };
 }

@@ -12,7 +12,7 @@ import type { ReplicaUiState } from "./replicaElement.ts";
 import { buildClusterContext, buildReplicaViewModel } from "./replicaViewModel.ts";
 import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
 
-type AttentionOf = (id: ReplicaId) => ReplicaUiState;
+type UiStateOf = (id: ReplicaId) => ReplicaUiState;
 
 type LazyCode = typeof LAZY_STAGE_FEATURES;
 type LeaderlessCode = LazyCode["leaderless"];
@@ -36,7 +36,7 @@ export class ReplicaFigures {
   }
 
   /** Draws every replica of a frame at its position in the layout. */
-  draw(frame: Frame, layout: StageLayout, attentionOf: AttentionOf, withheld: Withheld): void {
+  draw(frame: Frame, layout: StageLayout, uiStateOf: UiStateOf, withheld: Withheld): void {
     const hasPeers = frame.written !== undefined;
     // The indicators of the previous layout may have to be hidden.
     const drawsIndexes = layout.sizes.showsIndex || this.#layout?.sizes.showsIndex === true;
@@ -44,56 +44,61 @@ export class ReplicaFigures {
       this.#layout = layout;
       this.#hasPeers = hasPeers;
       const { replicas, sizes } = layout;
-      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes, replicas));
-      this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, at.own ?? sizes));
+      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, replicaLayout) =>
+        figure.place(replicaLayout, replicaLayout.own ?? sizes, replicas),
+      );
+      this.#peers.placeAll(hasPeers ? replicas : [], (figure, replicaLayout) =>
+        figure.place(replicaLayout, replicaLayout.own ?? sizes),
+      );
     }
-    const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, attentionOf) : attentionOf;
+    const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, uiStateOf) : uiStateOf;
     if (hasPeers) this.#drawPeers(frame, withIndex);
     else this.#drawFollowers(frame, withIndex);
   }
 
-  /** Draws the index indicators, and returns `attentionOf` with their texts added. */
-  #drawIndexes(frame: Frame, layout: StageLayout, withheld: Withheld, attentionOf: AttentionOf): AttentionOf {
+  /** Draws the index indicators, and returns `uiStateOf` with their texts added. */
+  #drawIndexes(frame: Frame, layout: StageLayout, withheld: Withheld, uiStateOf: UiStateOf): UiStateOf {
     const indicator = this.#indicator;
-    if (indicator === undefined) return attentionOf;
+    if (indicator === undefined) return uiStateOf;
     const texts = new Map<ReplicaId, string>();
     for (const replica of frame.replicas) {
       const { replicaId } = replica;
       const state = indicator.describe(replica, frame, withheld);
       const figure = this.#followers.of(replicaId) ?? this.#peers.of(replicaId);
-      const place = layout.replicas.find((one) => one.replicaId === replicaId);
-      if (figure !== undefined && place !== undefined) indicator.drawOnCard(figure.card, place.card.width, state);
+      const replicaLayout = layout.replicas.find((candidate) => candidate.replicaId === replicaId);
+      if (figure !== undefined && replicaLayout !== undefined)
+        indicator.drawOnCard(figure.card, replicaLayout.card.width, state);
       if (state !== undefined) texts.set(replicaId, indicator.format(state));
     }
-    return (id) => ({ ...attentionOf(id), indexText: texts.get(id) });
+    return (id) => ({ ...uiStateOf(id), indexText: texts.get(id) });
   }
 
   #requireLeaderless(): LeaderlessCode {
     return present(this.#leaderless, "the code for leaderless replicas");
   }
 
-  #drawPeers(frame: Frame, attentionOf: AttentionOf): void {
+  #drawPeers(frame: Frame, uiStateOf: UiStateOf): void {
     const { buildContext, buildViewModel } = this.#requireLeaderless();
     const context = buildContext(frame);
     for (const replica of frame.replicas) {
       const { replicaId, peer } = replica;
       if (peer === undefined) continue;
-      const attention = attentionOf(replicaId);
-      const marked = attention.isUnhurried ? context.newest?.id : undefined;
-      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), marked, attention);
+      const attention = uiStateOf(replicaId);
+      const markedId = attention.isUnhurried ? context.newest?.id : undefined;
+      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), markedId, attention);
     }
   }
 
-  #drawFollowers(frame: Frame, attentionOf: AttentionOf): void {
+  #drawFollowers(frame: Frame, uiStateOf: UiStateOf): void {
     const cluster = buildClusterContext(frame);
     const { stripIndices: indices, replicas, virtualNow } = frame;
-    const terms = indices.map((_, at) => Math.max(...replicas.map(({ strip }) => strip[at]?.term ?? 0)));
+    const terms = indices.map((_, index) => Math.max(...replicas.map(({ strip }) => strip[index]?.term ?? 0)));
     for (const replica of replicas) {
       const { commitIndex, lastApplied } = replica.status;
       const { strip: cells, lastLogIndex, doomedCount } = replica;
       const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, doomedCount, terms, hues: cluster.hues };
       const story = buildReplicaViewModel(replica, cluster, virtualNow);
-      this.#followers.of(replica.replicaId)?.draw(story, strip, attentionOf(replica.replicaId));
+      this.#followers.of(replica.replicaId)?.draw(story, strip, uiStateOf(replica.replicaId));
     }
   }
 }

@@ -31,12 +31,12 @@ export function createGlyphBase<Rings, Body extends "path" | "circle">(
 ) {
   const element = appendSvg(parent, "g", "stage-glyph");
   const focus = appendSvg(element, "circle", "stage-focus");
-  const behind = rings(element);
+  const backLayer = rings(element);
   const outline = appendSvg(element, "circle", "stage-dead-outline", { "stroke-dasharray": "6 5" });
   const disc = appendSvg(element, body, "stage-body");
   const cross = appendSvg(element, "path", "stage-cross");
   const name = appendSvg(element, "text", "stage-glyph-name centred");
-  const word = appendSvg(element, "text", "stage-term centred");
+  const termLabel = appendSvg(element, "text", "stage-term centred");
   const resize = ({ disc: radius, reach }: GlyphSizes) => {
     writeAttribute(focus, "r", reach + 5);
     writeAttributes(outline, { r: radius, "stroke-width": Math.max(1.5, radius / 22) });
@@ -45,9 +45,9 @@ export function createGlyphBase<Rings, Body extends "path" | "circle">(
     writeAttributes(cross, { d, "stroke-width": Math.max(3, radius * 0.15) });
     const type = glyphTextMetrics(radius);
     writeAttribute(name, "font-size", type.name);
-    writeAttributes(word, { "font-size": type.term, y: type.termAt });
+    writeAttributes(termLabel, { "font-size": type.term, y: type.termAt });
   };
-  return { element, behind, disc, name, word, resize };
+  return { element, behind: backLayer, disc, name, word: termLabel, resize };
 }
 
 /** Adds the disc of a replica to `parent`, with its centre at the origin, for leader-based clusters. */
@@ -73,31 +73,31 @@ export function createReplicaGlyph(parent: Element) {
   };
 
   /**
-   * `copied` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. In a
+   * `copyProgress` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. In a
    * large cluster, every term is a bare number unless the word fits a candidate too.
    */
   const draw = (
     story: Pick<ReplicaViewModel, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
-    copied?: number,
+    copyProgress?: number,
     isLargeCluster = false,
   ) => {
     if (sizes === undefined) return;
     const { disc, diamond, detail } = sizes;
     // The plain picture shows a countdown only after a heartbeat has been missed.
-    const isCalm = detail === "plain" && (story.countdown ?? 0) > HEALTHY_COUNTDOWN;
-    const left = isCalm || copied !== undefined ? 0 : story.countdown;
+    const hidesCountdown = detail === "plain" && (story.countdown ?? 0) > HEALTHY_COUNTDOWN;
+    const left = hidesCountdown || copyProgress !== undefined ? 0 : story.countdown;
     const steps = left === undefined ? undefined : Math.ceil(left * COUNTDOWN_STEPS);
     const isLast = left !== undefined && left < COUNTDOWN_WARNING;
-    const key = `${story.shape} ${story.term} ${story.hue} ${story.name} ${steps} ${isLast} ${copied} ${isLargeCluster}`;
+    const key = `${story.shape} ${story.term} ${story.hue} ${story.name} ${steps} ${isLast} ${copyProgress} ${isLargeCluster}`;
     if (key === drawnKey) return;
     drawnKey = key;
     writeAttribute(element, "data-shape", story.shape);
     writeAttribute(element, "data-hue", story.hue ?? defaultTermHue(story.term));
     writeAttribute(body, "d", story.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
     // A closed ring would look like the leader's.
-    setVisible(arrived, copied !== undefined && copied < 1 && story.shape !== "dead");
-    writeAttribute(arrived, "stroke-dasharray", `${(copied ?? 0).toFixed(3)} 2`);
-    setVisible(track, left !== undefined && (copied === undefined || story.shape !== "dead"));
+    setVisible(arrived, copyProgress !== undefined && copyProgress < 1 && story.shape !== "dead");
+    writeAttribute(arrived, "stroke-dasharray", `${(copyProgress ?? 0).toFixed(3)} 2`);
+    setVisible(track, left !== undefined && (copyProgress === undefined || story.shape !== "dead"));
     setVisible(countdown, left !== undefined && left > 0);
     if (steps !== undefined) {
       writeAttribute(countdown, "stroke-dasharray", `${(steps / COUNTDOWN_STEPS).toFixed(4)} 2`);
@@ -107,14 +107,14 @@ export function createReplicaGlyph(parent: Element) {
     const label = `term ${story.term}`;
     const { hasNumber, hasWord, hasShortWord, nameAt, termAt } =
       story.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(disc);
-    const isShort = hasShortWord && story.term < 10;
+    const fitsShortWord = hasShortWord && story.term < 10;
     writeAttribute(name, "y", nameAt);
     writeAttribute(term, "y", termAt);
     setVisible(name, !isDead);
     setVisible(term, !isDead && hasNumber);
     writeText(name, story.name);
-    const isBare = isLargeCluster && !diamondTextMetrics(sizes, "term 99").hasWord;
-    writeText(term, (hasWord || isShort) && !isBare ? label : String(story.term));
+    const hidesTerm = isLargeCluster && !diamondTextMetrics(sizes, "term 99").hasWord;
+    writeText(term, (hasWord || fitsShortWord) && !hidesTerm ? label : String(story.term));
   };
 
   return { element, resize, draw };
@@ -135,16 +135,16 @@ const SHORT_WORD_RADIUS = 25;
 export function glyphTextMetrics(disc: number) {
   const hasNumber = disc >= MIN_TERM_RADIUS;
   const hasShortWord = disc >= SHORT_WORD_RADIUS;
-  const hasWord = disc >= WORD_RADIUS;
-  const isTight = hasShortWord && !hasWord;
+  const showsTermWord = disc >= WORD_RADIUS;
+  const isTight = hasShortWord && !showsTermWord;
   return {
     hasNumber,
     hasShortWord,
-    hasWord,
+    hasWord: showsTermWord,
     name: Math.round(Math.max(disc * 0.68, Math.min(disc * 1.4, clampBetween(MIN_FONT_PX, disc, SMALL_NAME_PX)))),
-    nameAt: hasNumber ? -disc * (hasWord ? 0.14 : isTight ? 0.27 : 0.2) : 0,
+    nameAt: hasNumber ? -disc * (showsTermWord ? 0.14 : isTight ? 0.27 : 0.2) : 0,
     term: Math.max(MIN_FONT_PX, Math.round(Math.max(disc * 0.27, Math.min(disc * 0.34, SMALL_TERM_PX)))),
-    termAt: disc * (isTight ? 0.32 : hasWord ? 0.46 : 0.5),
+    termAt: disc * (isTight ? 0.32 : showsTermWord ? 0.46 : 0.5),
   };
 }
 
@@ -155,8 +155,14 @@ const CHARACTER = { width: 0.55, height: 0.75 };
 function diamondTextMetrics({ disc, diamond }: GlyphSizes, label: string): ReturnType<typeof glyphTextMetrics> {
   const metrics = glyphTextMetrics(disc);
   const termAt = Math.max(6, disc * 0.24);
-  const hasWord = termAt + (metrics.term * (CHARACTER.height + label.length * CHARACTER.width)) / 2 <= diamond;
-  return { ...metrics, hasWord, hasShortWord: false, termAt, nameAt: metrics.hasNumber ? -disc * 0.3 : 0 };
+  const showsTermWord = termAt + (metrics.term * (CHARACTER.height + label.length * CHARACTER.width)) / 2 <= diamond;
+  return {
+    ...metrics,
+    hasWord: showsTermWord,
+    hasShortWord: false,
+    termAt,
+    nameAt: metrics.hasNumber ? -disc * 0.3 : 0,
+  };
 }
 
 /**

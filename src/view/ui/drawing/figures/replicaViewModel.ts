@@ -105,9 +105,9 @@ function describeLoss({ doomedCount }: ReplicaFrame, { losses: { lost, pending }
 }
 
 function withNewestLog({ replicas }: Frame): readonly ReplicaFrame[] {
-  const isNewer = (one: ReplicaFrame, than: ReplicaFrame) =>
-    (one.lastLogTerm - than.lastLogTerm || one.lastLogIndex - than.lastLogIndex) > 0;
-  return replicas.filter((replica) => !replicas.some((other) => isNewer(other, replica)));
+  const isNewer = (replica: ReplicaFrame, other: ReplicaFrame) =>
+    (replica.lastLogTerm - other.lastLogTerm || replica.lastLogIndex - other.lastLogIndex) > 0;
+  return replicas.filter((replica) => !replicas.some((otherReplica) => isNewer(otherReplica, replica)));
 }
 
 export function buildClusterContext(frame: Frame): ClusterContext {
@@ -140,22 +140,22 @@ export function buildReplicaViewModel(
 ): ReplicaViewModel {
   const { status } = replica;
   const shape = shapeOfRole(replica);
-  const apart = describeNonVoter(replica, cluster.progress);
+  const nonVoter = describeNonVoter(replica, cluster.progress);
   // This replica has every entry, but needs a leader to tell it that the last ones are committed.
   const isComplete = cluster.complete.includes(replica);
-  const unapplied =
+  const unappliedText =
     isComplete && replica.alive && replica.lagEntries > 0 ? `${formatCount(replica.lagEntries)} not applied` : "";
   // Entries from before a replica joined do not count as lag.
-  const mayLag = !isComplete && apart === undefined;
+  const mayLag = !isComplete && nonVoter === undefined;
   const isBehind = replica.alive && mayLag && replica.lag >= (shape === "leader" ? MIN_LEADER_LAG : MIN_LAG);
   // While nothing commits, the replicas that have every entry lag just as much as their leader.
   const trailsLeader = replica.queueDepth > 0 || replica.lag > cluster.leaderLag;
   // After a membership change, pre-votes are counted too: they show why no leader can be elected.
-  const stands = shape === "candidate" && (status.role === "candidate" || cluster.frame.group !== undefined);
+  const isCampaigning = shape === "candidate" && (status.role === "candidate" || cluster.frame.group !== undefined);
   // During joint consensus, show the voter set that is further from a majority.
-  const rows = stands ? tallyVoters(replica, cluster.frame, status.votes) : [];
-  const [lacking] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
-  const votes = lacking && { held: lacking.held, needed: lacking.needed };
+  const rows = isCampaigning ? tallyVoters(replica, cluster.frame, status.votes) : [];
+  const [weakestTally] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
+  const votes = weakestTally && { held: weakestTally.held, needed: weakestTally.needed };
   const story = {
     name: shownName(replica.replicaId),
     shape,
@@ -172,11 +172,11 @@ export function buildReplicaViewModel(
     lossWords: describeLoss(replica, cluster),
     votes,
     answering: tallyResponsiveVoters(replica, cluster.frame),
-    apart,
+    apart: nonVoter,
     queueDepth: isComplete ? 0 : replica.queueDepth,
     owedByDead: cluster.leader === undefined,
     lag: isBehind ? formatDuration(replica.lag) : "",
-    unapplied,
+    unapplied: unappliedText,
     late:
       mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? formatDuration(replica.lag) : "",
     faults: listMachineFaults(replica),
@@ -213,8 +213,8 @@ function describeRole({ alive, status }: ReplicaFrame, cluster: ClusterContext):
 
 /** The fraction of the election timeout that remains, from 0 to 1. */
 export function electionTimeoutRemaining({ status }: Pick<ReplicaFrame, "status">, virtualNow: number): number {
-  const whole = status.electionDeadline - status.electionTimerSetAt;
-  return whole <= 0 ? 0 : Math.max(0, Math.min(1, (status.electionDeadline - virtualNow) / whole));
+  const timeout = status.electionDeadline - status.electionTimerSetAt;
+  return timeout <= 0 ? 0 : Math.max(0, Math.min(1, (status.electionDeadline - virtualNow) / timeout));
 }
 
 function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
@@ -226,8 +226,12 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
       replicaId === replica.replicaId && state === "snapshot" && snapshotTotal > 0,
   );
   if (snapshot !== undefined) {
-    const { snapshotSent: sent, snapshotTotal: total } = snapshot;
-    return { kind: "snapshot", text: `snapshot, ${formatCount(sent)} of ${formatCount(total)}`, share: sent / total };
+    const { snapshotSent: sentCount, snapshotTotal: total } = snapshot;
+    return {
+      kind: "snapshot",
+      text: `snapshot, ${formatCount(sentCount)} of ${formatCount(total)}`,
+      share: sentCount / total,
+    };
   }
   if (status.takeover) return { kind: "plain", text: "taking over, no writes yet" };
   if (status.dropped) return { kind: "plain", text: `not waiting for ${plural(status.dropped.length, "follower")}` };

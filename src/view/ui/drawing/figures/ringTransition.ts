@@ -15,51 +15,52 @@ import { createPartitionFigure } from "./partitionFigure.ts";
 import { createQuorumArcFigure } from "./quorumArcFigure.ts";
 import { createRegionFigure } from "./regionFigure.ts";
 
-const MOVE = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
-const FADE = { duration: 1_200, easing: "ease-out" };
+const MOVE_ANIMATION = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
+const FADE_ANIMATION = { duration: 1_200, easing: "ease-out" };
 
 /** Moves the replicas of a stage when its members change, or their distances. */
 class RingTransition {
   readonly #surface: HTMLElement;
-  readonly #servers: HTMLElement;
+  readonly #replicaLayer: HTMLElement;
   readonly #lines: readonly Element[];
   #members = "";
   /** The replicas with their places on the screen before the layout changed; undefined while nothing has to move. */
-  #before: ReadonlyMap<HTMLElement, DOMRect> | undefined;
+  #previousRects: ReadonlyMap<HTMLElement, DOMRect> | undefined;
 
-  /** `servers` has the elements of the replicas, and `lines` are the layers that cannot move with them. */
-  constructor(surface: HTMLElement, servers: HTMLElement, lines: readonly Element[]) {
+  /** `replicaLayer` has the elements of the replicas, and `lines` are the layers that cannot move with them. */
+  constructor(surface: HTMLElement, replicaLayer: HTMLElement, lines: readonly Element[]) {
     this.#surface = surface;
-    this.#servers = servers;
+    this.#replicaLayer = replicaLayer;
     this.#lines = lines;
   }
 
-  /** Call before applying the new layout. Nothing is animated unless `glides` is set. */
-  prepare(cast: StageInput, glides: boolean): void {
-    const far = cast.far?.map(({ replicaId, step }) => `${replicaId}:${step}`);
-    const members = `${cast.ring} ${nonVotersKey(cast)} ${cast.held === undefined ? far : "held"}`;
+  /** Call before applying the new layout. Nothing is animated unless `isAnimated` is set. */
+  prepare(input: StageInput, isAnimated: boolean): void {
+    const distanceKeys = input.far?.map(({ replicaId, step }) => `${replicaId}:${step}`);
+    const members = `${input.ring} ${nonVotersKey(input)} ${input.held === undefined ? distanceKeys : "held"}`;
     const isChanged = members !== this.#members;
     this.#members = members;
     if (!isChanged) return;
-    const replicas = [...this.#servers.querySelectorAll<HTMLElement>("[data-replica]")];
-    const present = [...cast.ring, ...(cast.outside ?? []).map(({ replicaId }) => replicaId)].map(String);
-    const focused = replicas.find((element) => element.matches(":focus"));
+    const replicas = [...this.#replicaLayer.querySelectorAll<HTMLElement>("[data-replica]")];
+    const presentIds = [...input.ring, ...(input.outside ?? []).map(({ replicaId }) => replicaId)].map(String);
+    const focusedReplica = replicas.find((element) => element.matches(":focus"));
     // Keep the focus on the stage when the focused replica is removed.
-    if (focused && !present.includes(focused.dataset.replica ?? "")) this.#surface.focus({ preventScroll: true });
-    if (!glides || cast.held !== undefined || typeof this.#servers.animate !== "function") return;
-    this.#before = new Map(replicas.map((element) => [element, element.getBoundingClientRect()]));
+    if (focusedReplica && !presentIds.includes(focusedReplica.dataset.replica ?? ""))
+      this.#surface.focus({ preventScroll: true });
+    if (!isAnimated || input.held !== undefined || typeof this.#replicaLayer.animate !== "function") return;
+    this.#previousRects = new Map(replicas.map((element) => [element, element.getBoundingClientRect()]));
   }
 
   /** Call after applying the new layout. */
   start(): void {
-    const before = this.#before;
-    if (before === undefined) return;
-    this.#before = undefined;
-    const moved = [...before].map(([element, from]) =>
+    const previousRects = this.#previousRects;
+    if (previousRects === undefined) return;
+    this.#previousRects = undefined;
+    const didMove = [...previousRects].map(([element, from]) =>
       element.isConnected ? this.#glide(element, from) : this.#fade(element, from),
     );
-    if (!moved.includes(true)) return;
-    for (const layer of this.#lines) layer.animate({ opacity: [0, 0, 1] }, MOVE.duration);
+    if (!didMove.includes(true)) return;
+    for (const layer of this.#lines) layer.animate({ opacity: [0, 0, 1] }, MOVE_ANIMATION.duration);
   }
 
   /** Returns the transform that puts an element back at `from`, or undefined if it has not moved. */
@@ -73,17 +74,18 @@ class RingTransition {
   }
 
   #glide(element: HTMLElement, from: DOMRect): boolean {
-    const back = this.#inverseTransform(element, from);
-    if (back !== undefined) element.animate({ transform: [back, "none"] }, MOVE);
-    return back !== undefined;
+    const inverse = this.#inverseTransform(element, from);
+    if (inverse !== undefined) element.animate({ transform: [inverse, "none"] }, MOVE_ANIMATION);
+    return inverse !== undefined;
   }
 
   #fade(element: HTMLElement, from: DOMRect): false {
     element.inert = true;
     element.removeAttribute("data-replica");
-    this.#servers.prepend(element);
-    const back = this.#inverseTransform(element, from) ?? "none";
-    element.animate({ opacity: [0.6, 0], transform: [back, back] }, FADE).onfinish = () => element.remove();
+    this.#replicaLayer.prepend(element);
+    const inverse = this.#inverseTransform(element, from) ?? "none";
+    element.animate({ opacity: [0.6, 0], transform: [inverse, inverse] }, FADE_ANIMATION).onfinish = () =>
+      element.remove();
     return false;
   }
 }

@@ -15,10 +15,10 @@ export function defaultTermHue(term: number): number {
   return term <= 0 ? 0 : ((term - 1) % HUE_COUNT) + 1;
 }
 
-/** The first colour from `wanted` on, in the cycle, that is not taken. */
-export function nextFreeHue(wanted: number, taken: readonly number[]): number {
+/** The first colour from `preferredHue` on, in the cycle, that is not taken. */
+export function nextFreeHue(preferredHue: number, takenHues: readonly number[]): number {
   for (let step = 0; step < HUE_COUNT; step += 1)
-    if (!taken.includes(defaultTermHue(wanted + step))) return defaultTermHue(wanted + step);
+    if (!takenHues.includes(defaultTermHue(preferredHue + step))) return defaultTermHue(preferredHue + step);
   return GREY_HUE;
 }
 
@@ -31,42 +31,46 @@ const RECENT_TERMS_TO_AVOID = 3;
  */
 const LAST_ALTERNATING_TERM = 500;
 
-type LedTerm = Pick<Leadership, "term" | "logEndTerms">;
+type LeadershipTerm = Pick<Leadership, "term" | "logEndTerms">;
 
 /**
  * A term's hue depends only on earlier leaders, so it stays the same when the run advances or rewinds. It also avoids
  * the terms in which the logs of stragglers end, because those entries stay on the stage however many leaders follow.
  */
-export function stableTermHues(leaderships: readonly LedTerm[]): TermHues {
-  const led = [...new Map(leaderships.map((one) => [one.term, one])).values()].sort((a, b) => a.term - b.term);
+export function stableTermHues(leaderships: readonly LeadershipTerm[]): TermHues {
+  const ledTerms = [...new Map(leaderships.map((leadership) => [leadership.term, leadership])).values()].sort(
+    (a, b) => a.term - b.term,
+  );
   const hues = new Map<number, number>();
   const chooseHue = (term: number, earlierCount: number): number => {
-    const recent = led.slice(Math.max(0, earlierCount - RECENT_TERMS_TO_AVOID), earlierCount);
-    const taken = recent.map((one) => hues.get(one.term) ?? 0);
+    const recent = ledTerms.slice(Math.max(0, earlierCount - RECENT_TERMS_TO_AVOID), earlierCount);
+    const takenHues = recent.map((ledTerm) => hues.get(ledTerm.term) ?? 0);
     const previous = recent.at(-1);
-    const previousHue = taken.at(-1) ?? 0;
-    for (const held of previous?.logEndTerms ?? []) if (held < term) taken.push(hues.get(held) ?? 0);
-    const usual = nextFreeHue(defaultTermHue(term), taken);
-    if (previous === undefined || term > LAST_ALTERNATING_TERM) return usual;
-    const contrasting = [1, 3, 5]
+    const previousHue = takenHues.at(-1) ?? 0;
+    for (const logTerm of previous?.logEndTerms ?? []) if (logTerm < term) takenHues.push(hues.get(logTerm) ?? 0);
+    const defaultHue = nextFreeHue(defaultTermHue(term), takenHues);
+    if (previous === undefined || term > LAST_ALTERNATING_TERM) return defaultHue;
+    const contrastingHues = [1, 3, 5]
       .map((step) => defaultTermHue(previousHue + step))
-      .filter((hue) => !taken.includes(hue));
-    return contrasting[(term - previous.term - 1) % contrasting.length] ?? usual;
+      .filter((hue) => !takenHues.includes(hue));
+    return contrastingHues[(term - previous.term - 1) % contrastingHues.length] ?? defaultHue;
   };
-  for (const [at, { term }] of led.entries()) hues.set(term, chooseHue(term, at));
+  for (const [index, { term }] of ledTerms.entries()) hues.set(term, chooseHue(term, index));
   return (term) =>
-    term <= 0 ? 0 : (hues.get(term) ?? chooseHue(term, led.findLastIndex((one) => one.term < term) + 1));
+    term <= 0
+      ? 0
+      : (hues.get(term) ?? chooseHue(term, ledTerms.findLastIndex((candidate) => candidate.term < term) + 1));
 }
 
 /**
  * Gives each of `terms` its stable hue or grey, but never another colour, which would look like an overwritten entry.
  * If several terms have the same hue, the newest one that had a leader keeps it.
  */
-export function distinctHues(terms: readonly number[], leaderships: readonly LedTerm[]): TermHues {
+export function distinctHues(terms: readonly number[], leaderships: readonly LeadershipTerm[]): TermHues {
   const stable = stableTermHues(leaderships);
-  const isLed = (term: number) => Number(leaderships.some((one) => one.term === term));
+  const hasLeader = (term: number) => Number(leaderships.some((leadership) => leadership.term === term));
   const hues = new Map<number, number>();
-  for (const term of [...new Set(terms)].sort((a, b) => isLed(b) - isLed(a) || b - a)) {
+  for (const term of [...new Set(terms)].sort((a, b) => hasLeader(b) - hasLeader(a) || b - a)) {
     const hue = stable(term);
     hues.set(term, [...hues.values()].includes(hue) ? GREY_HUE : hue);
   }
@@ -77,10 +81,13 @@ const huesByFrame = new WeakMap<Frame, TermHues>();
 
 /** Gives the terms visible in a frame distinct hues. Only grey may be shared. */
 export function stageHues(frame: Frame): TermHues {
-  const known = huesByFrame.get(frame);
-  if (known !== undefined) return known;
-  const held = frame.replicas.flatMap(({ status, strip }) => [status.currentTerm, ...strip.map(({ term }) => term)]);
-  const hues = distinctHues([...held, ...frame.flights.map(({ term }) => term)], frame.leaderships);
+  const cached = huesByFrame.get(frame);
+  if (cached !== undefined) return cached;
+  const visibleTerms = frame.replicas.flatMap(({ status, strip }) => [
+    status.currentTerm,
+    ...strip.map(({ term }) => term),
+  ]);
+  const hues = distinctHues([...visibleTerms, ...frame.flights.map(({ term }) => term)], frame.leaderships);
   huesByFrame.set(frame, hues);
   return hues;
 }

@@ -26,28 +26,28 @@ export interface TextSpan {
 /** Appends a line, and returns its element and a function that sets its content. */
 export function createTextLine(parent: Element, className: string) {
   const element = appendHtml(parent, "span", `stage-words ${className}`);
-  const parts: ReturnType<typeof wordPart>[] = [];
-  const say = (words: readonly TextSpan[]) => {
-    const said = words.filter(({ text, signs }) => text !== "" || signs !== undefined);
-    while (parts.length < said.length) parts.push(wordPart(element));
-    for (const [at, part] of parts.entries()) part(said[at]);
-    setVisible(element, said.length > 0);
+  const parts: ReturnType<typeof createSpanElement>[] = [];
+  const setText = (spans: readonly TextSpan[]) => {
+    const visibleSpans = spans.filter(({ text, signs }) => text !== "" || signs !== undefined);
+    while (parts.length < visibleSpans.length) parts.push(createSpanElement(element));
+    for (const [index, part] of parts.entries()) part(visibleSpans[index]);
+    setVisible(element, visibleSpans.length > 0);
   };
-  return { element, say };
+  return { element, say: setText };
 }
 
-function wordPart(parent: Element) {
+function createSpanElement(parent: Element) {
   const element = appendHtml(parent, "span", "");
   const text = element.ownerDocument.createTextNode("");
   element.append(text);
   let drawing: ReturnType<typeof signFigure> | undefined;
-  return (word: TextSpan | undefined) => {
-    setVisible(element, word !== undefined);
-    if (word === undefined) return;
-    writeAttribute(element, "class", word.look ?? "");
-    if (text.data !== word.text) text.data = word.text;
-    if (word.signs !== undefined) drawing ??= signFigure(element);
-    drawing?.(word.signs);
+  return (span: TextSpan | undefined) => {
+    setVisible(element, span !== undefined);
+    if (span === undefined) return;
+    writeAttribute(element, "class", span.look ?? "");
+    if (text.data !== span.text) text.data = span.text;
+    if (span.signs !== undefined) drawing ??= signFigure(element);
+    drawing?.(span.signs);
   };
 }
 
@@ -69,6 +69,6 @@ function signFigure(parent: Element) {
 }
 
 /** Concatenates `count` copies of an icon's path, `step` apart, starting at slot `from`. */
-export function repeatPath(sign: (x: number) => string, step: number, from: number, count: number): string {
-  return Array.from({ length: Math.max(0, count) }, (_, at) => sign((from + at) * step)).join("");
+export function repeatPath(iconAt: (x: number) => string, step: number, from: number, count: number): string {
+  return Array.from({ length: Math.max(0, count) }, (_, index) => iconAt((from + index) * step)).join("");
 }

@@ -10,11 +10,11 @@ import { injectSpriteSheet } from "../productImages/spriteSheet.ts";
 
 function appendIcon(parent: Element, payload: ItemPayload): void {
   if (payload.kind === "colour") writeStyle(appendHtml(parent, "span", "copy-swatch"), "background", payload.hex);
-  const picture = findProductImage(payload);
-  if (picture === undefined) return;
+  const image = findProductImage(payload);
+  if (image === undefined) return;
   injectSpriteSheet();
   const icon = appendSvg(parent, "svg", "copy-icon", { viewBox: "0 0 64 64" });
-  appendSvg(icon, "use", "", { href: `#goods-${picture}`, "stroke-linecap": "round", "stroke-linejoin": "round" });
+  appendSvg(icon, "use", "", { href: `#goods-${image}`, "stroke-linecap": "round", "stroke-linejoin": "round" });
 }
 
 function appendGroup(parent: Element, state: string, versions: readonly ItemVersion[], notes: readonly string[]): void {
@@ -26,9 +26,9 @@ function appendGroup(parent: Element, state: string, versions: readonly ItemVers
     if (version.payload) appendIcon(value, version.payload);
     value.append(formatVersion(version));
   }
-  const words = appendHtml(group, "span", "copy-notes");
-  for (const [at, note] of notes.entries())
-    appendHtml(words, "span", "copy-note").append(at < notes.length - 1 ? `${note},` : note);
+  const notesElement = appendHtml(group, "span", "copy-notes");
+  for (const [index, note] of notes.entries())
+    appendHtml(notesElement, "span", "copy-note").append(index < notes.length - 1 ? `${note},` : note);
 }
 
 /** A label that is too large by more than this factor abbreviates "in its log". */
@@ -48,8 +48,8 @@ function fitContent(label: HTMLElement, content: HTMLElement, { width, height, t
 /** The part of the reserved height that separates the label from the rest of the card. */
 const LABEL_GAP = 4;
 
-export function appendCopyLabel(card: Element, copy: ReplicaCopy, reserved: CopySpace): HTMLElement {
-  const space = { ...reserved, height: reserved.height - LABEL_GAP };
+export function appendCopyLabel(card: Element, copy: ReplicaCopy, copySpace: CopySpace): HTMLElement {
+  const space = { ...copySpace, height: copySpace.height - LABEL_GAP };
   const label = appendHtml(card, "span", "copy-label", { "data-compact": space.isCompact ? "" : undefined });
   writeBox(label, { width: space.width, height: space.height });
   writeStyle(label, "font-size", `${space.textSize}px`);

@@ -18,21 +18,21 @@ interface PlacedCopy {
 }
 
 function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
-  const copies = new FigureSet<PlacedCopy, HTMLElement>(
+  const copyLabels = new FigureSet<PlacedCopy, HTMLElement>(
     ({ copy }) => JSON.stringify(copy),
     ({ card, copy, space }) => appendCopyLabel(card, copy, space),
   );
   return {
     drawCopies: ({ followed }) => {
-      const placed = layout.replicas.flatMap(({ replicaId, own }): readonly PlacedCopy[] => {
-        const copy = followed?.copies.find((one) => one.replicaId === replicaId);
+      const placedCopies = layout.replicas.flatMap(({ replicaId, own }): readonly PlacedCopy[] => {
+        const copy = followed?.copies.find((candidate) => candidate.replicaId === replicaId);
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
         const space = (own ?? layout.sizes).copy;
         return copy && card && space ? [{ copy, card, space }] : [];
       });
-      copies.placeAll(placed, () => undefined);
+      copyLabels.placeAll(placedCopies, () => undefined);
     },
-    remove: () => copies.placeAll([], () => undefined),
+    remove: () => copyLabels.placeAll([], () => undefined),
   };
 }
 
@@ -40,14 +40,14 @@ export const FOLLOWING_FEATURE: FollowingFeature = {
   listVariants: listFollowingVariants,
   createLayer,
   describeReplica: ({ followed }, replicaId) => {
-    const copy = followed?.copies.find((one) => one.replicaId === replicaId);
+    const copy = followed?.copies.find((candidate) => candidate.replicaId === replicaId);
     return copy && describeCopy(copy);
   },
   summariseClient: ({ followed }, client) => {
     // A search is no operation on the item, but it can miss the client's own write too.
     const isSearch = client.last?.what === "search" && client.missed?.id === followed?.id;
-    const missed = isSearch ? describeMissedWrite(client)?.brief : undefined;
-    if (missed !== undefined) return { what: "its search", words: missed, sign: "warning" };
+    const missedWrite = isSearch ? describeMissedWrite(client)?.brief : undefined;
+    if (missedWrite !== undefined) return { what: "its search", words: missedWrite, sign: "warning" };
     const text = describeClientOperation(followed?.operations ?? [], client.clientId);
     return {
       what: text?.action ?? "",

@@ -19,7 +19,7 @@ export interface LabelledMessage {
 
 export interface MessageLabel {
   /** Returns the label's box, or undefined if the label is hidden for lack of space. */
-  readonly move: (now: number, others: readonly Box[], isChosen: boolean) => Box | undefined;
+  readonly move: (now: number, otherLabels: readonly Box[], isChosen: boolean) => Box | undefined;
   readonly remove: () => void;
 }
 
@@ -27,8 +27,8 @@ const ARROW_LENGTH = 14;
 
 export function createMessageLabel(labels: Element, routes: Element, message: LabelledMessage): MessageLabel {
   const { flight, path, text, hue, isLost, textSize, taken } = message;
-  const look = { "data-hue": hue, "data-lost": isLost ? "" : undefined };
-  const element = appendHtml(labels, "span", "message-label", { ...look, "data-flight": flight.id });
+  const attributes = { "data-hue": hue, "data-lost": isLost ? "" : undefined };
+  const element = appendHtml(labels, "span", "message-label", { ...attributes, "data-flight": flight.id });
   writeStyle(element, "font-size", `${textSize}px`);
   element.append(text);
   const size = { width: element.offsetWidth, height: element.offsetHeight };
@@ -40,18 +40,18 @@ export function createMessageLabel(labels: Element, routes: Element, message: La
     transform: `matrix(${heading.x} ${heading.y} ${-heading.y} ${heading.x} ${base.x} ${base.y})`,
   });
   // A solid line would make a blocked link look healthy.
-  const pieces = flight.lostAt === undefined ? flattenPath(path) : [];
-  const d = pieces.map(({ a, b }) => `M${a.x} ${a.y}L${b.x} ${b.y}`).join("");
-  const route = appendSvg(routes, "path", "message-route", { ...look, d });
+  const segments = flight.lostAt === undefined ? flattenPath(path) : [];
+  const d = segments.map(({ a, b }) => `M${a.x} ${a.y}L${b.x} ${b.y}`).join("");
+  const route = appendSvg(routes, "path", "message-route", { ...attributes, d });
   const arrow = { x: ARROW_LENGTH * heading.x, y: ARROW_LENGTH * heading.y };
-  const whole = { width: size.width + Math.abs(arrow.x), height: size.height + Math.abs(arrow.y) };
-  const wallAt = flight.lostAt === undefined ? undefined : path.wallAt;
-  const track = findLabelTrack(path, whole, wallAt ?? 1, taken);
+  const outerSize = { width: size.width + Math.abs(arrow.x), height: size.height + Math.abs(arrow.y) };
+  const partitionFraction = flight.lostAt === undefined ? undefined : path.wallAt;
+  const track = findLabelTrack(path, outerSize, partitionFraction ?? 1, taken);
 
-  const move: MessageLabel["move"] = (now, others, isChosen) => {
+  const move: MessageLabel["move"] = (now, otherLabels, isChosen) => {
     // A blocked message reaches the partition line after half of its time.
-    const progress = Math.min(1, travelProgress(flight, now) * (wallAt === undefined ? 1 : 2));
-    const box = placeOnTrack(track, progress, others);
+    const progress = Math.min(1, travelProgress(flight, now) * (partitionFraction === undefined ? 1 : 2));
+    const box = placeOnTrack(track, progress, otherLabels);
     setVisible(element, box !== undefined);
     if (box === undefined) return undefined;
     const [x, y] = [box.x - Math.min(0, arrow.x), box.y - Math.min(0, arrow.y)];

@@ -13,11 +13,11 @@ import { injectSpriteSheet } from "./spriteSheet.ts";
 /** The drawing of a product, or the colour of a colour item; nothing if no drawing fits the product. */
 export function ProductImage({ payload }: { readonly payload: ItemPayload }) {
   useLayoutEffect(injectSpriteSheet, []);
-  const picture = findProductImage(payload);
-  if (picture === undefined) return <Swatch payload={payload} />;
+  const image = findProductImage(payload);
+  if (image === undefined) return <Swatch payload={payload} />;
   return (
     <svg className="goods block" viewBox="0 0 64 64" aria-hidden="true">
-      <use href={`#goods-${picture}`} fill="currentColor" strokeLinecap="round" strokeLinejoin="round" />
+      <use href={`#goods-${image}`} fill="currentColor" strokeLinecap="round" strokeLinejoin="round" />
     </svg>
   );
 }

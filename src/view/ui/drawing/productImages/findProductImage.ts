@@ -30,14 +30,14 @@ function extractHeadNoun(name: string): string | undefined {
 export function findProductImage(payload: ItemPayload): string | undefined {
   if (payload.kind !== "product") return undefined;
   const { category, name, description } = payload;
-  const known = PICTURES.get(category);
-  if (known === undefined) {
+  const imagesByName = PICTURES.get(category);
+  if (imagesByName === undefined) {
     const text = `${name} ${description}`.toLowerCase();
     return LESSON_IMAGES.find(([word]) => text.includes(word))?.[1];
   }
   return (
-    known.get(name) ??
-    [...known].find(([other]) => extractHeadNoun(other) === extractHeadNoun(name))?.[1] ??
+    imagesByName.get(name) ??
+    [...imagesByName].find(([knownName]) => extractHeadNoun(knownName) === extractHeadNoun(name))?.[1] ??
     catalogue.find((section) => section.category === category)?.picture
   );
 }

@@ -17,9 +17,9 @@ export interface AxisKind extends ScreenReaderPhrases {
   readonly queue: string;
   /** Long name of the lane of queues, for places with enough space. */
   readonly wholeQueue: string;
-  readonly bandText: (reading: LaneValues) => string;
+  readonly bandText: (values: LaneValues) => string;
   /** The replica that the band shows at a given time: the leader, or the last write's coordinator. */
-  readonly bandOwner: (reading: LaneValues) => ReplicaId | undefined;
+  readonly bandOwner: (values: LaneValues) => ReplicaId | undefined;
 }
 
 export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {

@@ -11,32 +11,38 @@ const cache = new WeakMap<OutageHistory, { readonly key: readonly unknown[]; rea
 export function selectCellOutages(state: ViewState, result: DrillResult): OutageHistory {
   const { outages, sharded, virtualNow } = state;
   const { outage: cell, isolatedClients, endsAt } = result;
-  const known = outages.knownUntil ?? virtualNow;
-  const [hasBegun, isOver, isPastEnd] = [cell && known >= cell.from, cell && known >= cell.to, known > endsAt];
-  const key = [result, sharded?.shown, hasBegun, isOver, isPastEnd];
+  const knownUntil = outages.knownUntil ?? virtualNow;
+  const [hasCellBegun, hasCellEnded, isPastEnd] = [
+    cell && knownUntil >= cell.from,
+    cell && knownUntil >= cell.to,
+    knownUntil > endsAt,
+  ];
+  const key = [result, sharded?.shown, hasCellBegun, hasCellEnded, isPastEnd];
   const cached = cache.get(outages);
-  if (cached?.key.every((part, at) => part === key[at])) return cached.shown;
+  if (cached?.key.every((part, index) => part === key[index])) return cached.shown;
 
   const replace = (spans: readonly TimelineOutage[], hasCell: boolean): readonly TimelineOutage[] => {
-    const own = cell && hasBegun && hasCell ? cell : undefined;
-    const others = spans.flatMap((span): readonly TimelineOutage[] => {
-      const { from, to = known, clients } = span;
+    const cellOutage = cell && hasCellBegun && hasCell ? cell : undefined;
+    const otherOutages = spans.flatMap((span): readonly TimelineOutage[] => {
+      const { from, to = knownUntil, clients } = span;
       // The drill has measured nothing after its end.
       if (to > endsAt) return [{ ...span, from: later(from, endsAt) }];
       const isLeftOut = clients.every((id) => isolatedClients.includes(nameOf(id)));
-      return isLeftOut || (own && from <= own.to && to >= own.from) ? [] : [{ ...span, figure: "" }];
+      return isLeftOut || (cellOutage && from <= cellOutage.to && to >= cellOutage.from)
+        ? []
+        : [{ ...span, figure: "" }];
     });
-    if (own === undefined) return others;
-    const { client, from, to, figure } = own;
-    const bar = { from, clients: [client], isOneWait: true, ...(isOver ? { to, figure } : { to: undefined }) };
-    return [...others, bar].sort((a, b) => a.from - b.from);
+    if (cellOutage === undefined) return otherOutages;
+    const { client, from, to, figure } = cellOutage;
+    const bar = { from, clients: [client], isOneWait: true, ...(hasCellEnded ? { to, figure } : { to: undefined }) };
+    return [...otherOutages, bar].sort((a, b) => a.from - b.from);
   };
   const isOverview = outages.byShard.length > 0;
-  const shown = {
+  const shownOutages = {
     ...outages,
     overall: replace(outages.overall, isOverview || (sharded?.shown ?? 0) === cell?.shard),
     byShard: outages.byShard.map((spans, shard) => replace(spans, shard === cell?.shard)),
   };
-  cache.set(outages, { key, shown });
-  return shown;
+  cache.set(outages, { key, shown: shownOutages });
+  return shownOutages;
 }

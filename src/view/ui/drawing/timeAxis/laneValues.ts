@@ -66,16 +66,16 @@ export interface LaneValues {
 function recallsAt({ recalls, samples }: LaneSeries, at: number, lag: readonly number[]): readonly number[] {
   const answer = lastSampleAt(recalls, at);
   if (answer === undefined) return [];
-  const before = [answer.at, at].map((instant) => lastSampleAt(samples, instant)?.lag ?? []);
-  const hasCaughtUp = (slot: number) => lag[slot] === 0 && before.some((known) => (known[slot] ?? 0) > 0);
-  return answer.recall.map((share, slot) => (share < 1 && hasCaughtUp(slot) ? Number.NaN : share));
+  const lagSamples = [answer.at, at].map((instant) => lastSampleAt(samples, instant)?.lag ?? []);
+  const hasCaughtUp = (slot: number) => lag[slot] === 0 && lagSamples.some((lags) => (lags[slot] ?? 0) > 0);
+  return answer.recall.map((recall, slot) => (recall < 1 && hasCaughtUp(slot) ? Number.NaN : recall));
 }
 
 /** While nothing commits, all replicas lag equally. The replica with the longest queue holds up the others. */
 function findSlowestReplica({ lag, queue }: ReplicaRows): ReplicaId | undefined {
   const longest = highestReplicaValue(lag)?.value;
   const queues = queue.map((depth, slot) => (lag[slot] === longest ? depth : Number.NaN));
-  return valueIn(queues, undefined)?.replicaId;
+  return formatLaneValue(queues, undefined)?.replicaId;
 }
 
 /** The values of `replica`, or the worst value of each lane if `replica` is undefined. */
@@ -83,10 +83,10 @@ function valuesOf(rows: ReplicaRows, replica: ReplicaId | undefined) {
   return {
     rows,
     highlighted: replica,
-    lag: valueIn(rows.lag, replica ?? findSlowestReplica(rows)),
-    queue: valueIn(rows.queue, replica),
-    kept: valueIn(rows.kept, replica),
-    recall: valueIn(rows.recall, replica, lowestReplicaValue),
+    lag: formatLaneValue(rows.lag, replica ?? findSlowestReplica(rows)),
+    queue: formatLaneValue(rows.queue, replica),
+    kept: formatLaneValue(rows.kept, replica),
+    recall: formatLaneValue(rows.recall, replica, lowestReplicaValue),
   };
 }
 
@@ -96,13 +96,13 @@ function valuesOf(rows: ReplicaRows, replica: ReplicaId | undefined) {
  */
 export function readLanesAt(
   lanes: LaneSeries,
-  pieces: readonly LeaderInterval[],
+  intervals: readonly LeaderInterval[],
   at: number,
   replica: ReplicaId | undefined,
   bucketSpan: number,
 ): LaneValues {
   const sample = lastSampleAt(lanes.samples, at);
-  const leaderships = leaderIntervalAt(pieces, at)?.leaderships ?? [];
+  const leaderships = leaderIntervalAt(intervals, at)?.leaderships ?? [];
   const lag = sample?.lag ?? [];
   const rows = {
     lag,
@@ -135,22 +135,25 @@ export function readLanesAtPlayhead(
   replica: ReplicaId | undefined,
   bucketSpan: number,
 ): LaneValues {
-  const alive = replicas.filter((one) => one.alive && one.membership !== "removed");
-  const leaderships = alive.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
-  const highest = Math.max(0, ...alive.map((one) => one.term));
+  const liveReplicas = replicas.filter((candidate) => candidate.alive && candidate.membership !== "removed");
+  const leaderships = liveReplicas.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
+  const highest = Math.max(0, ...liveReplicas.map((summary) => summary.term));
   // Rows are indexed by slot, with NaN for a replica that has left.
-  const slots = replicaIds(replicas.at(-1)?.replicaId ?? 0).map((id) => replicas.find((one) => one.replicaId === id));
-  const rowOf = (read: (one: ReplicaSummary) => number) => slots.map((one) => (one ? read(one) : Number.NaN));
-  const lag = rowOf((one) => one.lag);
+  const slots = replicaIds(replicas.at(-1)?.replicaId ?? 0).map((id) =>
+    replicas.find((candidate) => candidate.replicaId === id),
+  );
+  const rowOf = (readValue: (replica: ReplicaSummary) => number) =>
+    slots.map((summary) => (summary ? readValue(summary) : Number.NaN));
+  const lag = rowOf((summary) => summary.lag);
   const rows = {
     lag,
-    queue: rowOf((one) => one.queueDepth),
+    queue: rowOf((summary) => summary.queueDepth),
     kept: rowOf(({ replicaId: id }) => countHintsFor(id, replicas)),
     recall: recallsAt(lanes, now, lag),
   };
   return {
     at: now,
-    term: leaderships.length > 0 ? termsOf(leaderships) : alive.length === 0 ? "no leader" : String(highest),
+    term: leaderships.length > 0 ? termsOf(leaderships) : liveReplicas.length === 0 ? "no leader" : String(highest),
     leaderships,
     ...valuesOf(rows, replica),
     write: lastSampleAt(lanes.writes, now),
@@ -165,8 +168,8 @@ export interface LaneText {
   readonly owner?: string;
 }
 
-function shareText(share: number): string {
-  return formatPercent(Math.round(share * 1_000) / 1_000);
+function shareText(fraction: number): string {
+  return formatPercent(Math.round(fraction * 1_000) / 1_000);
 }
 
 const FORMATTERS = {
@@ -177,27 +180,27 @@ const FORMATTERS = {
 };
 
 /** The replica that stands out in a lane; undefined while it has no lag or queue, or finds all neighbours. */
-export function notableReplica(reading: LaneValues, lane: keyof ReplicaRows): ReplicaId | undefined {
-  const read = reading[lane];
-  return read?.value === (lane === "recall" ? 1 : 0) ? undefined : read?.replicaId;
+export function notableReplica(values: LaneValues, lane: keyof ReplicaRows): ReplicaId | undefined {
+  const laneValue = values[lane];
+  return laneValue?.value === (lane === "recall" ? 1 : 0) ? undefined : laneValue?.replicaId;
 }
 
 /** The texts of all lanes, such as "348 ms" and "r2". The quantiles are the median and the 99th percentile: "26|53 ms". */
-export function formatLaneValues(reading: LaneValues): Readonly<Record<LaneName, LaneText>> {
-  const { write, bucket } = reading;
+export function formatLaneValues(values: LaneValues): Readonly<Record<LaneName, LaneText>> {
+  const { write, bucket } = values;
   const { p50, p99 } = bucket ?? {};
-  const ofReplica = (lane: keyof ReplicaRows): LaneText => {
-    const [read, owner] = [reading[lane], reading.highlighted ?? notableReplica(reading, lane)];
-    const value = read === undefined ? "–" : FORMATTERS[lane](read.value);
-    return owner === undefined
+  const replicaLaneText = (lane: keyof ReplicaRows): LaneText => {
+    const [laneValue, replicaName] = [values[lane], values.highlighted ?? notableReplica(values, lane)];
+    const value = laneValue === undefined ? "–" : FORMATTERS[lane](laneValue.value);
+    return replicaName === undefined
       ? { value }
-      : { value, owner: lane === "kept" ? `for ${shownName(owner)}` : shownName(owner) };
+      : { value, owner: lane === "kept" ? `for ${shownName(replicaName)}` : shownName(replicaName) };
   };
   return {
-    lag: ofReplica("lag"),
-    queue: ofReplica("queue"),
-    kept: ofReplica("kept"),
-    recall: ofReplica("recall"),
+    lag: replicaLaneText("lag"),
+    queue: replicaLaneText("queue"),
+    kept: replicaLaneText("kept"),
+    recall: replicaLaneText("recall"),
     writes: { value: write?.outcome === "acknowledged" ? formatDuration(write.latency) : (write?.outcome ?? "–") },
     quantiles: {
       value:
@@ -229,7 +232,7 @@ export function formatAllReplicas({ rows }: LaneValues, lane: keyof ReplicaRows)
 
 /** Parts of the sentence for screen readers that depend on the cluster type. */
 export interface ScreenReaderPhrases {
-  readonly spokenBand: (reading: LaneValues) => string;
+  readonly spokenBand: (values: LaneValues) => string;
   readonly spokenQueue: string;
   /** Whether the cluster stores hints, and so has a lane for them. */
   readonly keepsWrites: boolean;
@@ -237,20 +240,20 @@ export interface ScreenReaderPhrases {
 
 /** Summarises all values in one sentence for screen readers. */
 export function describeLaneValues(
-  reading: LaneValues,
+  values: LaneValues,
   { spokenBand, spokenQueue, keepsWrites }: ScreenReaderPhrases,
 ): string {
-  const { lag, queue, kept, recall, writes, availability } = formatLaneValues(reading);
-  const { p50, p99 } = reading.bucket ?? {};
-  const parts = [spokenBand(reading), `lag ${spoken(lag)}`, `${spokenQueue} ${spoken(queue)}`];
+  const { lag, queue, kept, recall, writes, availability } = formatLaneValues(values);
+  const { p50, p99 } = values.bucket ?? {};
+  const parts = [spokenBand(values), `lag ${toSpokenText(lag)}`, `${spokenQueue} ${toSpokenText(queue)}`];
   if (keepsWrites) parts.push(`hints ${formatValueWithReplica(kept)}`);
-  parts.push(`search recall ${spoken(recall)}`, `last write ${writes.value.replace("–", "none")}`);
+  parts.push(`search recall ${toSpokenText(recall)}`, `last write ${writes.value.replace("–", "none")}`);
   if (p50 !== undefined && p99 !== undefined) parts.push(`p50 ${formatDuration(p50)}, p99 ${formatDuration(p99)}`);
-  if (reading.bucket !== undefined) parts.push(`${availability.value} of writes acknowledged`);
-  return `${formatClock(reading.at)}: ${parts.join("; ")}`;
+  if (values.bucket !== undefined) parts.push(`${availability.value} of writes acknowledged`);
+  return `${formatClock(values.at)}: ${parts.join("; ")}`;
 }
 
-function spoken({ value, owner }: LaneText): string {
+function toSpokenText({ value, owner }: LaneText): string {
   const text = value.replace("–", "unknown");
   return owner === undefined ? text : `${text} on ${owner}`;
 }
@@ -259,7 +262,7 @@ function termsOf(leaderships: readonly Leader[]): string {
   return leaderships.map((span) => span.term).join(" | ");
 }
 
-function valueIn(
+function formatLaneValue(
   row: readonly number[],
   replica: ReplicaId | undefined,
   extremeOf: (row: readonly number[]) => SlotValue | undefined = highestReplicaValue,

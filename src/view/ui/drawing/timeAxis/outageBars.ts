@@ -40,9 +40,9 @@ function nameClients({ clients, isOneWait }: TimelineOutage, clientCount: number
 }
 
 function listShards({ from, to, isOneWait }: TimelineOutage, byShard: OutageHistory["byShard"]): readonly string[] {
-  const isPart = (part: TimelineOutage) =>
+  const belongsToBar = (part: TimelineOutage) =>
     part.isOneWait === isOneWait && part.from >= from && (to === undefined || part.from < to);
-  return byShard.flatMap((outages, shard) => (outages.some(isPart) ? shardName(shard) : []));
+  return byShard.flatMap((outages, shard) => (outages.some(belongsToBar) ? shardName(shard) : []));
 }
 
 function nameShards(names: readonly string[]): string {
@@ -96,14 +96,14 @@ export function describeOutagesAt(
     const bar = findOutageAt(bars, at, end);
     if (bar === undefined) return [];
     const { from, to, scope, figure } = bar;
-    const times = to === undefined ? `since ${formatClock(from)}` : `from ${formatClock(from)} to ${formatClock(to)}`;
+    const period = to === undefined ? `since ${formatClock(from)}` : `from ${formatClock(from)} to ${formatClock(to)}`;
     const subject = capitalize(`${prefix}${bar.isSlow ? "slow writes" : "write outage"}`);
-    return [`${subject}${scope} ${times} (${figure || formatLength(bar, end)})`];
+    return [`${subject}${scope} ${period} (${figure || formatLength(bar, end)})`];
   };
   const lines = byShard.flatMap((bars, shard) => describe(bars, `Shard ${shardName(shard)}: `));
   return lines.length === 0 || lines.length > MAX_SHARD_LINES ? describe(overall, "") : lines;
 }
 
-export function describeOmittedOutages(omitted: number): string {
-  return `${plural(omitted, "earlier outage")} not shown`;
+export function describeOmittedOutages(omittedCount: number): string {
+  return `${plural(omittedCount, "earlier outage")} not shown`;
 }

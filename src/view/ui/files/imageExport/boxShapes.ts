@@ -53,12 +53,12 @@ function drawBorder(box: DOMRect, style: CSSStyleDeclaration): readonly SVGEleme
   return SIDES.flatMap((side) => {
     const stroke = readStroke(style, `border-${side}`);
     if (stroke === undefined) return [];
-    const at = box[side] + stroke["stroke-width"] * (side === "top" || side === "left" ? 0.5 : -0.5);
-    const ends =
+    const edge = box[side] + stroke["stroke-width"] * (side === "top" || side === "left" ? 0.5 : -0.5);
+    const endpoints =
       side === "top" || side === "bottom"
-        ? { x1: box.left, x2: box.right, y1: at, y2: at }
-        : { x1: at, x2: at, y1: box.top, y2: box.bottom };
-    return svgElement("line", { ...ends, ...stroke });
+        ? { x1: box.left, x2: box.right, y1: edge, y2: edge }
+        : { x1: edge, x2: edge, y1: box.top, y2: box.bottom };
+    return svgElement("line", { ...endpoints, ...stroke });
   });
 }
 
@@ -88,8 +88,8 @@ export function drawClipPath(
   if (list === undefined) return undefined;
   const lengths = list.split(/,? /);
   if (kind === "polygon") {
-    const points = lengths.map((length, at) =>
-      at % 2 === 0 ? x + toPixels(length, width) : y + toPixels(length, height),
+    const points = lengths.map((length, index) =>
+      index % 2 === 0 ? x + toPixels(length, width) : y + toPixels(length, height),
     );
     return svgElement("polygon", { points: points.join(" ") });
   }

@@ -42,8 +42,8 @@ export function layoutCaption(
   let y = stage.height;
   for (const { texts, size, weight, fill } of paragraphs) {
     const font = { "font-family": fontFamily, "font-size": size, "font-weight": weight, fill };
-    for (const text of texts.flatMap((one) =>
-      wrapText(one, `${weight} ${size}px ${fontFamily}`, stage.width - 2 * MARGIN),
+    for (const text of texts.flatMap((paragraph) =>
+      wrapText(paragraph, `${weight} ${size}px ${fontFamily}`, stage.width - 2 * MARGIN),
     )) {
       y += Math.round(1.35 * size);
       const line = svgElement("text", { x: MARGIN, y, ...font });

@@ -10,7 +10,7 @@ const INHERITED_PROPERTIES = [
 ];
 
 /** The other properties, each with the value that need not be written. */
-const OWN_PROPERTIES = {
+const NON_INHERITED_DEFAULTS = {
   opacity: "1",
   "vector-effect": "none",
   "dominant-baseline": "auto",
@@ -19,7 +19,7 @@ const OWN_PROPERTIES = {
   ry: "auto",
 };
 
-const PAGE_ATTRIBUTE = /^(class|style|tabindex|role|focusable|xmlns|aria-.*|data-.*)$/;
+const DROPPED_ATTRIBUTE_PATTERN = /^(class|style|tabindex|role|focusable|xmlns|aria-.*|data-.*)$/;
 
 /** The page's security policy forbids style attributes, and all programs understand SVG attributes. */
 function readAttributes(
@@ -28,14 +28,16 @@ function readAttributes(
   parent?: CSSStyleDeclaration,
 ): Record<string, string> {
   const attributes = Object.fromEntries(
-    [...original.attributes].filter(({ name }) => !PAGE_ATTRIBUTE.test(name)).map(({ name, value }) => [name, value]),
+    [...original.attributes]
+      .filter(({ name }) => !DROPPED_ATTRIBUTE_PATTERN.test(name))
+      .map(({ name, value }) => [name, value]),
   );
   for (const name of INHERITED_PROPERTIES) {
     const value = style.getPropertyValue(name);
     if (name in attributes || value !== parent?.getPropertyValue(name))
       attributes[name] = toPortableColour(value).replace(/calc\((-?[\d.]+px)\)/g, "$1");
   }
-  for (const [name, unset] of Object.entries(OWN_PROPERTIES)) {
+  for (const [name, unset] of Object.entries(NON_INHERITED_DEFAULTS)) {
     const value = style.getPropertyValue(name);
     if (value !== unset && value !== "") attributes[name] = value;
   }
@@ -45,10 +47,10 @@ function readAttributes(
 
 /** CSS transforms have origins and units that an attribute lacks, so this measures their result. */
 function measureTransform(original: Element): string | undefined {
-  const [own, outer] = [original, original.parentElement].map((one) =>
-    one instanceof SVGGraphicsElement ? one.getScreenCTM() : null,
+  const [ownMatrix, outer] = [original, original.parentElement].map((element) =>
+    element instanceof SVGGraphicsElement ? element.getScreenCTM() : null,
   );
-  return own && outer ? formatMatrix(DOMMatrix.fromMatrix(outer).inverse().multiply(own)) : undefined;
+  return ownMatrix && outer ? formatMatrix(DOMMatrix.fromMatrix(outer).inverse().multiply(ownMatrix)) : undefined;
 }
 
 /** A symbol takes its colours from the `<use>` element whose style is given. */
@@ -66,7 +68,7 @@ function copySymbol(part: Element, style: CSSStyleDeclaration): SVGElement {
  * Redraws a non-scaling stroke in the pixels of the page. Browsers would make it thinner in an enlarged image, and other
  * programs would stretch it.
  */
-function copyUnscaled(
+function copyNonScalingStroke(
   original: Element,
   { "vector-effect": effect, transform = "", ...attributes }: Record<string, string>,
 ): SVGElement | undefined {
@@ -92,7 +94,7 @@ function copyChildren(parent: Element, parentStyle: CSSStyleDeclaration): readon
     const symbol = child instanceof SVGUseElement && href !== undefined ? document.querySelector(href) : null;
     if (symbol !== null) return [svgElement("g", attributes, [copySymbol(symbol, style)])];
     return [
-      copyUnscaled(child, attributes) ??
+      copyNonScalingStroke(child, attributes) ??
         svgElement(child.localName, { ...attributes, ...(href && { href }) }, copyChildren(child, style)),
     ];
   });
@@ -101,6 +103,6 @@ function copyChildren(parent: Element, parentStyle: CSSStyleDeclaration): readon
 /** The drawing's own opacity is left to the caller, as for any other box. */
 export function copyDrawing(drawing: SVGSVGElement, box: DOMRect, style: CSSStyleDeclaration): SVGElement {
   const { opacity: _, ...attributes } = readAttributes(drawing, style);
-  const inside = placeAt(toContentBox(box, style));
-  return svgElement("svg", { ...attributes, ...inside }, copyChildren(drawing, style));
+  const contentRect = placeAt(toContentBox(box, style));
+  return svgElement("svg", { ...attributes, ...contentRect }, copyChildren(drawing, style));
 }

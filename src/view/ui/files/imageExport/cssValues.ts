@@ -1,10 +1,10 @@
 /** Reads computed CSS values. */
 import { present } from "../../../../base/assert.ts";
 
-/** A length in pixels. A percentage refers to `whole`. */
-export function toPixels(length: string | undefined, whole = 0): number {
+/** A length in pixels. A percentage refers to `referenceLength`. */
+export function toPixels(length: string | undefined, referenceLength = 0): number {
   const value = Number.parseFloat(length ?? "") || 0;
-  return length?.endsWith("%") ? (value * whole) / 100 : value;
+  return length?.endsWith("%") ? (value * referenceLength) / 100 : value;
 }
 
 export function isTransparent(colour: string): boolean {

@@ -28,7 +28,7 @@ interface Conversion {
   readonly pseudos: Readonly<Record<Pseudo, Map<Element, readonly Layer[]>>>;
 }
 
-const inFlow = (shape: SVGElement): Layer => ({ z: FLOW_Z, shape });
+const toFlowLayer = (shape: SVGElement): Layer => ({ z: FLOW_Z, shape });
 
 function stack(layers: readonly Layer[]): readonly SVGElement[] {
   return layers.toSorted((a, b) => a.z - b.z).map(({ shape }) => shape);
@@ -63,7 +63,7 @@ function clipOverflow(
 function convertChildren(element: Element, style: CSSStyleDeclaration, conversion: Conversion): readonly Layer[] {
   const convert = (child: Node): readonly Layer[] => {
     if (child instanceof Element) return convertElement(child, conversion);
-    return child instanceof Text && style.visibility === "visible" ? drawText(child, style).map(inFlow) : [];
+    return child instanceof Text && style.visibility === "visible" ? drawText(child, style).map(toFlowLayer) : [];
   };
   const isFolded = element instanceof HTMLDetailsElement && !element.open;
   return [
@@ -80,14 +80,14 @@ function convertContent(
   conversion: Conversion,
 ): readonly Layer[] {
   const isVisible = style.visibility === "visible";
-  if (element instanceof SVGSVGElement) return [inFlow(copyDrawing(element, box, style))];
+  if (element instanceof SVGSVGElement) return [toFlowLayer(copyDrawing(element, box, style))];
   if (element instanceof HTMLInputElement || element instanceof HTMLSelectElement)
-    return isVisible ? [inFlow(drawFieldValue(element, box, style))] : [];
+    return isVisible ? [toFlowLayer(drawFieldValue(element, box, style))] : [];
   if (!(element instanceof HTMLCanvasElement)) return convertChildren(element, style, conversion);
   if (!isVisible || element.width * element.height === 0) return [];
   assertCanvasReadable();
-  const place = placeAt(toContentBox(box, style));
-  return [inFlow(svgElement("image", { href: element.toDataURL(), preserveAspectRatio: "none", ...place }))];
+  const contentRect = placeAt(toContentBox(box, style));
+  return [toFlowLayer(svgElement("image", { href: element.toDataURL(), preserveAspectRatio: "none", ...contentRect }))];
 }
 
 function convertBox(
@@ -99,12 +99,12 @@ function convertBox(
   const box = element.getBoundingClientRect();
   // An inline element has a box on each of its lines.
   const parts = style.visibility === "visible" ? [...element.getClientRects()] : [];
-  const behind = parts.flatMap((part) =>
+  const backgrounds = parts.flatMap((part) =>
     isPlainBox(part, style) ? drawBox(part, style) : conversion.boxes.add(part, style),
   );
-  const inside = [
+  const contentLayers = [
     ...clipOverflow(convertContent(element, box, style, conversion), box, style, conversion),
-    ...parts.flatMap((part) => drawOutline(part, style)).map(inFlow),
+    ...parts.flatMap((part) => drawOutline(part, style)).map(toFlowLayer),
   ];
   const clip = drawClipPath(box, style);
   const effects = {
@@ -119,8 +119,10 @@ function convertBox(
     hasTransform(style) ||
     /layout|paint|strict|content/.test(style.contain);
   if (isStackingContext)
-    return [{ z: Number(style.zIndex) || 0, shape: svgElement("g", effects, [...behind, ...stack(inside)]) }];
-  const layers = [...behind.map(inFlow), ...inside];
+    return [
+      { z: Number(style.zIndex) || 0, shape: svgElement("g", effects, [...backgrounds, ...stack(contentLayers)]) },
+    ];
+  const layers = [...backgrounds.map(toFlowLayer), ...contentLayers];
   if (style.position === "static") return layers;
   return layers.sort((a, b) => a.z - b.z).map(({ z, shape }) => ({ z: z === FLOW_Z ? 0 : z, shape }));
 }
@@ -144,10 +146,10 @@ function convertPseudoElements(root: Element, conversion: Conversion): void {
   );
 }
 
-/** Reads the page at once, so later changes do not reach the result. `omitted` selects the elements to leave out. */
-export async function domToSvg(roots: readonly Element[], omitted: string): Promise<readonly SVGElement[]> {
+/** Reads the page at once, so later changes do not reach the result. `omittedSelector` selects the elements to leave out. */
+export async function domToSvg(roots: readonly Element[], omittedSelector: string): Promise<readonly SVGElement[]> {
   const conversion: Conversion = {
-    omitted,
+    omitted: omittedSelector,
     clips: [],
     boxes: new PaintedBoxes(),
     pseudos: { before: new Map(), after: new Map() },

@@ -11,7 +11,7 @@ import { TABULAR_NUMBERS_RULE } from "./textShapes.ts";
 const VIEW_AREAS = ["stage", "diagram"];
 
 /** Controls are of no use in an image, unless they show a choice. */
-const OMITTED =
+const OMITTED_SELECTOR =
   '.button:not([aria-pressed="true"], [role]), .button[data-kind="icon"], .stage-tag-action, [type="range"]';
 
 function findViewParts(): readonly Element[] {
@@ -37,7 +37,11 @@ export async function exportImage(format: "svg" | "png", caption: Caption): Prom
   const image = svgElement("svg", { width, height: bottom, viewBox: `0 0 ${width} ${bottom}` }, [
     svgElement("style", {}, [FONT_FACE_RULE, TABULAR_NUMBERS_RULE]),
     svgElement("rect", { width, height: bottom, fill: style.backgroundColor }),
-    svgElement("svg", { width, height, viewBox: `${x} ${y} ${width} ${height}` }, await domToSvg(parts, OMITTED)),
+    svgElement(
+      "svg",
+      { width, height, viewBox: `${x} ${y} ${width} ${height}` },
+      await domToSvg(parts, OMITTED_SELECTOR),
+    ),
     ...lines,
   ]);
   const text = sanitiseXmlText(new XMLSerializer().serializeToString(image));

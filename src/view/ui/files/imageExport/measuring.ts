@@ -70,18 +70,19 @@ export function measureUpright<Result>(
   measure: (transform: DOMMatrix | undefined) => Result,
 ): Result {
   const [scaleX = 1, scaleY = scaleX] = style.scale === "none" ? [] : style.scale.split(" ").map(Number);
-  const own = new DOMMatrix()
+  const ownTransform = new DOMMatrix()
     .rotate(Number.parseFloat(style.rotate) || 0)
     .scale(scaleX, scaleY)
     .multiply(new DOMMatrix(style.transform));
-  if (own.a === 1 && own.b === 0 && own.c === 0 && own.d === 1) return measure(undefined);
+  if (ownTransform.a === 1 && ownTransform.b === 0 && ownTransform.c === 0 && ownTransform.d === 1)
+    return measure(undefined);
   // Unlike an inline style, an animation starts no transition. With "none", positioned children would move.
   const upright = element.animate({ transform: "scale(1)", rotate: "0deg", scale: "1" }, { fill: "forwards" });
   try {
     const box = element.getBoundingClientRect();
     const [left, top] = style.transformOrigin.split(" ");
     const [x, y] = [box.x + toPixels(left), box.y + toPixels(top)];
-    return measure(new DOMMatrix().translate(x, y).multiply(own).translate(-x, -y));
+    return measure(new DOMMatrix().translate(x, y).multiply(ownTransform).translate(-x, -y));
   } finally {
     upright.cancel();
   }

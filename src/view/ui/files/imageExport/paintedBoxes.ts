@@ -10,7 +10,7 @@ const PAINT_PROPERTY = /^(background-|box-shadow|(border|padding)-(top|right|bot
 
 export class PaintedBoxes {
   /** By the markup that paints them, so that equal boxes are painted once. */
-  readonly #waiting = new Map<
+  readonly #pendingBoxes = new Map<
     string,
     { readonly width: number; readonly height: number; readonly images: SVGElement[] }
   >();
@@ -24,16 +24,20 @@ export class PaintedBoxes {
         .filter((name) => PAINT_PROPERTY.test(name))
         .map((name) => `${name}:${style.getPropertyValue(name)}`),
     ].join(";");
-    const escaped = css.replace(/[&"<]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+    const escaped = css.replace(/[&"<]/g, (character) => `&#${character.charCodeAt(0)};`);
     const markup = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"><foreignObject width="100%" height="100%"><div xmlns="http://www.w3.org/1999/xhtml" style="${escaped}"/></foreignObject></svg>`;
     const image = svgElement("image", { ...placeAt(box, -SHADOW_MARGIN), preserveAspectRatio: "none" });
-    this.#waiting.set(markup, { width, height, images: [...(this.#waiting.get(markup)?.images ?? []), image] });
+    this.#pendingBoxes.set(markup, {
+      width,
+      height,
+      images: [...(this.#pendingBoxes.get(markup)?.images ?? []), image],
+    });
     return image;
   }
 
   async paint(): Promise<void> {
-    if (this.#waiting.size > 0) assertCanvasReadable();
-    for (const [markup, { width, height, images }] of this.#waiting) {
+    if (this.#pendingBoxes.size > 0) assertCanvasReadable();
+    for (const [markup, { width, height, images }] of this.#pendingBoxes) {
       const href = (await rasterizeSvg(markup, width, height)).toDataURL();
       for (const image of images) image.setAttribute("href", href);
     }

@@ -17,13 +17,16 @@ export function transformPath(
   let point = { x: 0, y: 0 };
   let start = point;
   let result = "";
-  for (const [, letter = "", list = ""] of path.matchAll(/([mlhvz])([^mlhvz]*)/gi)) {
-    const kind = letter.toUpperCase();
+  for (const [, command = "", list = ""] of path.matchAll(/([mlhvz])([^mlhvz]*)/gi)) {
+    const kind = command.toUpperCase();
     const numbers = (list.match(/-?\d*\.?\d+(e-?\d+)?/g) ?? []).map(Number);
-    const take = (current: number): number => (numbers.shift() ?? 0) + (letter === kind ? 0 : current);
+    const nextCoordinate = (current: number): number => (numbers.shift() ?? 0) + (command === kind ? 0 : current);
     if (kind === "Z") [point, result] = [start, `${result}Z`];
     for (let isMove = kind === "M"; numbers.length > 0; isMove = false) {
-      const [x, y] = [kind === "V" ? point.x : take(point.x), kind === "H" ? point.y : take(point.y)];
+      const [x, y] = [
+        kind === "V" ? point.x : nextCoordinate(point.x),
+        kind === "H" ? point.y : nextCoordinate(point.y),
+      ];
       point = { x, y };
       if (isMove) start = point;
       result += `${isMove ? "M" : "L"}${(a * x + c * y + e).toFixed(1)} ${(b * x + d * y + f).toFixed(1)}`;

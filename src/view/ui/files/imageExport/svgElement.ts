@@ -7,11 +7,11 @@ export function svgElement(
   attributes: SvgAttributes,
   children: readonly (Node | string)[] = [],
 ): SVGElement {
-  const made = document.createElementNS(SVG_NAMESPACE, name);
+  const element = document.createElementNS(SVG_NAMESPACE, name);
   for (const [key, value] of Object.entries(attributes))
-    made.setAttribute(key, String(typeof value === "number" ? Math.round(value * 100) / 100 : value));
-  made.append(...children);
-  return made;
+    element.setAttribute(key, String(typeof value === "number" ? Math.round(value * 100) / 100 : value));
+  element.append(...children);
+  return element;
 }
 
 /** The position and size of `box`, moved inwards on every side by `inset`. */

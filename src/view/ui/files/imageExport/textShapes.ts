@@ -14,7 +14,7 @@ interface Line {
 }
 
 /** The position up to which the letters of a text that ends in an ellipsis are shown. */
-function findTruncation({ parentElement }: Text): number | undefined {
+function findEllipsisX({ parentElement }: Text): number | undefined {
   let block = parentElement;
   while (block !== null && getComputedStyle(block).display === "inline") block = block.parentElement;
   if (block === null || block.scrollWidth <= block.clientWidth) return undefined;
@@ -25,10 +25,10 @@ function findTruncation({ parentElement }: Text): number | undefined {
 
 function measureLines(node: Text): readonly Line[] {
   const range = document.createRange();
-  const limit = findTruncation(node) ?? Number.POSITIVE_INFINITY;
+  const limit = findEllipsisX(node) ?? Number.POSITIVE_INFINITY;
   const lines: Line[] = [];
-  for (const { 0: letter, index } of node.data.matchAll(/\S/gu)) {
-    const to = index + letter.length;
+  for (const { 0: character, index } of node.data.matchAll(/\S/gu)) {
+    const to = index + character.length;
     range.setStart(node, index);
     range.setEnd(node, to);
     const box = [...range.getClientRects()].at(-1);
@@ -61,13 +61,13 @@ function readFont(style: CSSStyleDeclaration): SvgAttributes {
 /** Each line keeps its width, also in a program that substitutes another font. */
 export function drawText(node: Text, style: CSSStyleDeclaration): readonly SVGElement[] {
   return measureLines(node).flatMap(({ from, to, first: { x, y, height }, right, isTruncated }) => {
-    const shared = { y: y + height / 2, ...readFont(style) };
+    const commonAttributes = { y: y + height / 2, ...readFont(style) };
     const text = svgElement(
       "text",
-      { x, textLength: Math.abs(right - x), lengthAdjust: "spacingAndGlyphs", ...shared },
+      { x, textLength: Math.abs(right - x), lengthAdjust: "spacingAndGlyphs", ...commonAttributes },
       [node.data.slice(from, to)],
     );
-    return isTruncated ? [text, svgElement("text", { x: right, ...shared }, ["…"])] : text;
+    return isTruncated ? [text, svgElement("text", { x: right, ...commonAttributes }, ["…"])] : text;
   });
 }
 

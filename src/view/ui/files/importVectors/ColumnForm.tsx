@@ -57,8 +57,8 @@ interface ColumnFormProps {
 
 export function ColumnForm({ problem, file, columns, choices, backLabel, onRead, onBack }: ColumnFormProps) {
   const listId = useId();
-  const only = columns.length === 1 ? columns[0] : undefined;
-  const [vectors, setVectors] = useState(choices.vectorColumns ?? only ?? "");
+  const onlyColumn = columns.length === 1 ? columns[0] : undefined;
+  const [vectors, setVectors] = useState(choices.vectorColumns ?? onlyColumn ?? "");
   const [texts, setTexts] = useState(choices.textColumn ?? "");
   const [content, setContent] = useState<(typeof CONTENTS)[number]["value"]>(choices.content ?? "");
   const embedsTexts = content === "texts";
@@ -66,10 +66,10 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
   useEffect(() => field.current?.focus(), []);
   const [ids, setIds] = useState(choices.idColumn ?? "");
   const [separator, setSeparator] = useState(choices.separator ?? "");
-  const asksEncoding = problem !== undefined && columns.length === 0;
-  const [encoding, setEncoding] = useState(choices.encoding ?? (asksEncoding ? "windows-1252" : ""));
-  const ending = fileExtension(file.replace(/\.gz$/i, ""));
-  const isText = asksEncoding || !BINARY_EXTENSION.test(ending);
+  const showsEncodingField = problem !== undefined && columns.length === 0;
+  const [encoding, setEncoding] = useState(choices.encoding ?? (showsEncodingField ? "windows-1252" : ""));
+  const extension = fileExtension(file.replace(/\.gz$/i, ""));
+  const isText = showsEncodingField || !BINARY_EXTENSION.test(extension);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const { sample, leavesOutNonFinite, embedder, queryEmbedder } = choices;
@@ -83,15 +83,15 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
       ...(vectors.trim() === "" || embedsTexts ? {} : { vectorColumns: vectors.trim() }),
     });
   };
-  const more = columns.length > MAX_LISTED_COLUMNS ? `, and ${columns.length - MAX_LISTED_COLUMNS} more` : "";
-  const isSaid = columns.every((column) => problem?.includes(column));
+  const moreSuffix = columns.length > MAX_LISTED_COLUMNS ? `, and ${columns.length - MAX_LISTED_COLUMNS} more` : "";
+  const problemListsColumns = columns.every((column) => problem?.includes(column));
   return (
     <form className="rows gap-3" onSubmit={submit}>
       {problem === undefined ? null : <FieldError>{replaceCliOptions(problem)}</FieldError>}
-      {isSaid ? null : (
+      {problemListsColumns ? null : (
         <p className="note">
           The file has {columns.slice(0, MAX_LISTED_COLUMNS).join(", ")}
-          {more}.
+          {moreSuffix}.
         </p>
       )}
       <datalist id={listId}>
@@ -125,7 +125,7 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
         value={ids}
         onText={setIds}
       />
-      {isText && !/json|sql/.test(ending) ? (
+      {isText && !/json|sql/.test(extension) ? (
         <SelectField label="Delimiter" value={separator} choices={SEPARATORS} onChoose={setSeparator} />
       ) : null}
       {isText ? <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} /> : null}

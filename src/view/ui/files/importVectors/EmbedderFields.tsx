@@ -54,13 +54,13 @@ interface FieldsProps {
 function SampleOffer({ file, loading }: { readonly file: TextFile; readonly loading: FileImport }): ReactNode {
   const { choices, readAgain } = loading;
   const rows = file.ids.length;
-  const every = Math.ceil(rows / SUGGESTED_SAMPLE_ROWS);
-  const smaller = [{ first: SUGGESTED_SAMPLE_ROWS }, ...(choices.sample ? [] : [{ every }])];
-  const samples = every > 1 ? smaller : choices.sample ? [undefined] : [];
+  const stride = Math.ceil(rows / SUGGESTED_SAMPLE_ROWS);
+  const smaller = [{ first: SUGGESTED_SAMPLE_ROWS }, ...(choices.sample ? [] : [{ every: stride }])];
+  const samples = stride > 1 ? smaller : choices.sample ? [undefined] : [];
   if (samples.length === 0) return null;
   return (
     <div className="line wrap">
-      {every > 1 ? <p className="note wide">The model may need minutes for {formatCount(rows)} texts.</p> : null}
+      {stride > 1 ? <p className="note wide">The model may need minutes for {formatCount(rows)} texts.</p> : null}
       {(loading.hasFile ? samples : []).map((sample) => (
         <Button key={describeSample(sample)} onClick={() => readAgain({ ...choices, sample })}>
           {describeSample(sample)}

@@ -28,7 +28,9 @@ const PREVIEW_DIMENSIONS = 3;
 
 function formatNorms(norms: Float64Array): string {
   const sorted = norms.toSorted();
-  const [shortest, middle, longest] = [0, sorted.length >> 1, -1].map((at) => (sorted.at(at) ?? 0).toPrecision(3));
+  const [shortest, middle, longest] = [0, sorted.length >> 1, -1].map((index) =>
+    (sorted.at(index) ?? 0).toPrecision(3),
+  );
   return shortest === longest ? `${middle} in every row` : `${shortest} / ${middle} / ${longest}`;
 }
 
@@ -45,10 +47,10 @@ interface FileSummaryProps {
 
 function FileSummary({ rows, dimension, norms, isTyped, replicas, index }: FileSummaryProps) {
   const initial = initialRowCount(rows);
-  const later = rows - initial;
+  const laterRows = rows - initial;
   const writes = [
     ["Preloaded on every replica", `${formatCount(initial)} (the first 90%)`],
-    ["Written by the clients", later === 0 ? "none (updates only)" : `${formatCount(later)}, plus updates`],
+    ["Written by the clients", laterRows === 0 ? "none (updates only)" : `${formatCount(laterRows)}, plus updates`],
   ] as const;
   const facts: readonly (readonly [string, string])[] = [
     ["Rows", formatCount(rows)],
@@ -126,7 +128,7 @@ interface PreviewProps {
   readonly phase: Extract<ImportPhase, { kind: "preview" }>;
   readonly loading: FileImport;
   readonly stays: string;
-  readonly onStart: (embedded: EmbeddedFile, replicaCount: number) => void;
+  readonly onStart: (embeddedFile: EmbeddedFile, replicaCount: number) => void;
 }
 
 export function Preview({ phase: { read, problem, recognition }, loading, stays, onStart }: PreviewProps) {
@@ -136,12 +138,12 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
   const { file, bytes, rows, dimension, textColumn } = hasVectors
     ? read.table.data
     : { ...read.textFile.source, rows: read.textFile.ids.length, dimension: EMBEDDERS[embedder].dimension };
-  const configured = useView(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
+  const configuredCount = useView(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
   const index = useView(({ config }) => config?.cluster.searchIndex);
-  const [keepsAll, setKeepsAll] = useState(false);
+  const [keepsAllReplicas, setKeepsAllReplicas] = useState(false);
   const [showsColumns, setShowsColumns] = useState(false);
-  const isLarge = needsMuchMemory(rows, dimension, configured);
-  const replicas = isLarge && !keepsAll ? MAX_REPLICAS_WITHOUT_WARNING : configured;
+  const isLarge = needsMuchMemory(rows, dimension, configuredCount);
+  const replicas = isLarge && !keepsAllReplicas ? MAX_REPLICAS_WITHOUT_WARNING : configuredCount;
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (!showsColumns) button.current?.focus();
@@ -149,11 +151,11 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
   const start = (): void => {
     if (hasVectors)
       onStart({ table: loading.usesModel ? withModelQueries(read.table) : read.table, cutCount: 0 }, replicas);
-    else loading.embed(read.textFile, embedder, (embedded) => onStart(embedded, replicas));
+    else loading.embed(read.textFile, embedder, (embeddedFile) => onStart(embeddedFile, replicas));
   };
   if (showsColumns) {
     const { choices, readAgain } = loading;
-    const back = () => setShowsColumns(false);
+    const goBack = () => setShowsColumns(false);
     return (
       <ColumnForm
         problem={undefined}
@@ -162,7 +164,7 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
         choices={{ ...choices, textColumn, content: hasVectors ? "vectors" : "texts" }}
         backLabel="Back"
         onRead={readAgain}
-        onBack={back}
+        onBack={goBack}
       />
     );
   }
@@ -191,15 +193,15 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
       <FirstRows read={read} />
       {isLarge ? (
         <SwitchField
-          label={`Keep all ${configured} replicas: about ${formatFileSize(estimateMemoryBytes(rows, dimension, configured, index))}`}
-          on={keepsAll}
-          onChange={setKeepsAll}
+          label={`Keep all ${configuredCount} replicas: about ${formatFileSize(estimateMemoryBytes(rows, dimension, configuredCount, index))}`}
+          on={keepsAllReplicas}
+          onChange={setKeepsAllReplicas}
         />
       ) : null}
-      {isLarge && !keepsAll ? (
+      {isLarge && !keepsAllReplicas ? (
         <p className="note">
           A dataset this large starts with {MAX_REPLICAS_WITHOUT_WARNING} replicas to save memory, unless you choose to
-          keep all {configured}.
+          keep all {configuredCount}.
         </p>
       ) : null}
       {hasVectors ? (

@@ -23,28 +23,29 @@ function moveInRows(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (step === undefined) return;
   const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("input, .row-finder-row")];
-  const at = stops.findIndex((stop) => stop.matches(":focus"));
+  const index = stops.findIndex((stop) => stop.matches(":focus"));
   event.preventDefault();
-  stops[Math.min(Math.max(0, at + step), stops.length - 1)]?.focus();
+  stops[Math.min(Math.max(0, index + step), stops.length - 1)]?.focus();
 }
 
 /** Enter selects the best match. */
 export function RowFinder({ data, label, showsFirst, wanted = 0, onChoose }: RowFinderProps) {
   const id = useId();
   const [text, setText] = useState("");
-  const typed = useDeferredValue(text);
-  const isAsked = showsFirst || typed.trim() !== "";
-  const found = useMemo(
-    () => (isAsked && isDatasetInMemory(data) ? findRows(getLoadedDataset(data), typed, MAX_SUGGESTIONS) : undefined),
-    [data, typed, isAsked],
+  const query = useDeferredValue(text);
+  const shouldSearch = showsFirst || query.trim() !== "";
+  const matches = useMemo(
+    () =>
+      shouldSearch && isDatasetInMemory(data) ? findRows(getLoadedDataset(data), query, MAX_SUGGESTIONS) : undefined,
+    [data, query, shouldSearch],
   );
   const field = useRef<HTMLInputElement>(null);
-  const holder = useSearchFocus<HTMLDivElement>(wanted, (ahead) => setText(ahead.text));
-  const choose = (row: DatasetItem, byKey: boolean) => {
+  const holder = useSearchFocus<HTMLDivElement>(wanted, (buffered) => setText(buffered.text));
+  const choose = (row: DatasetItem, viaKeyboard: boolean) => {
     setText("");
     // After a key press the field gets the focus, because the list may disappear. After a click it does not, because it
     // would then catch the page's shortcuts.
-    if (byKey) field.current?.focus();
+    if (viaKeyboard) field.current?.focus();
     onChoose(row);
   };
   const chooseLikeliest = () => {
@@ -74,14 +75,14 @@ export function RowFinder({ data, label, showsFirst, wanted = 0, onChoose }: Row
           chooseLikeliest();
         }}
       />
-      {found === undefined ? null : <Suggestions found={found} onChoose={choose} />}
+      {matches === undefined ? null : <Suggestions found={matches} onChoose={choose} />}
     </div>
   );
 }
 
 interface SuggestionsProps {
   readonly found: FoundRows;
-  readonly onChoose: (row: DatasetItem, byKey: boolean) => void;
+  readonly onChoose: (row: DatasetItem, viaKeyboard: boolean) => void;
 }
 
 function Suggestions({ found, onChoose }: SuggestionsProps) {

@@ -19,12 +19,12 @@ function fileNameFromUrl({ pathname }: URL): string {
 
 /** Fetches a same-origin file, or returns an error message. */
 export async function fetchSource(address: string, signal: AbortSignal): Promise<Source | string> {
-  const whole = parseSameOriginUrl(address);
-  if (!whole.ok) return whole.problem;
+  const absolute = parseSameOriginUrl(address);
+  if (!absolute.ok) return absolute.problem;
   try {
-    const answer = await fetch(whole.url, { signal });
+    const answer = await fetch(absolute.url, { signal });
     if (!answer.ok) return `There is no file at “${address}” (${answer.status}).`;
-    return { file: await answer.blob(), name: fileNameFromUrl(whole.url) };
+    return { file: await answer.blob(), name: fileNameFromUrl(absolute.url) };
   } catch (error) {
     return `Could not load “${address}”: ${errorMessage(error)}`;
   }

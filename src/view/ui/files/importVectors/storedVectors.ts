@@ -43,18 +43,20 @@ export async function dropOldestVectors(): Promise<boolean> {
 }
 
 /** Opens a run that needs vectors. Returns false when a dialog has to ask for their file first. */
-export async function openWithVectors(services: AppServices, wanted: RequiredVectors): Promise<boolean> {
-  const { digest } = wanted.data;
+export async function openWithVectors(services: AppServices, required: RequiredVectors): Promise<boolean> {
+  const { digest } = required.data;
   const table = digest === undefined ? undefined : await inStorage((storage) => storage.get(digest));
   if (table === undefined) {
-    services.store.getState().openDialog({ kind: "load", request: { wanted } });
+    services.store.getState().openDialog({ kind: "load", request: { wanted: required } });
     return false;
   }
   // The run decides whether these vectors have an embedder, because that changes which rows it starts with.
-  const { embedder, queryEmbedder, ...plain } = table.data;
-  const needed = findTextEmbedder(wanted.data);
+  const { embedder, queryEmbedder, ...baseData } = table.data;
+  const embedderName = findTextEmbedder(required.data);
   const data =
-    needed === (embedder ?? queryEmbedder) ? table.data : { ...plain, ...choicesIn({ queryEmbedder: needed }) };
-  await withVectors(services, table, () => wanted.goOn(data));
+    embedderName === (embedder ?? queryEmbedder)
+      ? table.data
+      : { ...baseData, ...choicesIn({ queryEmbedder: embedderName }) };
+  await withVectors(services, table, () => required.goOn(data));
   return true;
 }

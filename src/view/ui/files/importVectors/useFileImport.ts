@@ -49,7 +49,7 @@ export interface FileImport {
   /** Reads the same file again with other choices. */
   readonly readAgain: (choices: DataFileOptions) => void;
   readonly recognize: (table: LoadedTable) => void;
-  readonly embed: (file: TextFile, embedder: EmbedderName, onDone: (embedded: EmbeddedFile) => void) => void;
+  readonly embed: (file: TextFile, embedder: EmbedderName, onDone: (embeddedFile: EmbeddedFile) => void) => void;
   /** Ends the task, which returns to the phase. */
   readonly cancel: () => void;
   readonly changeFile: () => void;
@@ -64,7 +64,7 @@ export function useFileImport(
   onFound: (table: LoadedTable) => void,
 ): FileImport {
   const { readFileInWorker, embeddingService } = useServices();
-  const wanted = request?.wanted?.data;
+  const requiredDataset = request?.wanted?.data;
   const [phase, setPhase] = useState<ImportPhase>(() =>
     request?.textsOf
       ? { kind: "preview", read: { ok: true, textFile: toTextFile(copyOfTable(request.textsOf)) } }
@@ -90,13 +90,13 @@ export function useFileImport(
     onDone: (result: Result) => void,
   ): Promise<void> => {
     cancel();
-    const own = new AbortController();
-    running.current = own;
+    const controller = new AbortController();
+    running.current = controller;
     setTask(first);
     const [outcome] = await Promise.allSettled([
-      work((next) => (running.current === own ? setTask(next) : undefined), own.signal),
+      work((next) => (running.current === controller ? setTask(next) : undefined), controller.signal),
     ]);
-    if (running.current !== own) return;
+    if (running.current !== controller) return;
     running.current = undefined;
     setTask(undefined);
     if (outcome.status === "fulfilled") onDone(outcome.value);
@@ -138,14 +138,14 @@ export function useFileImport(
     );
   };
 
-  const checkFound = ({ table }: { readonly table: LoadedTable }): void => {
-    const problem = wanted && describeFileMismatch(wanted, table.data);
+  const checkRequiredTable = ({ table }: { readonly table: LoadedTable }): void => {
+    const problem = requiredDataset && describeFileMismatch(requiredDataset, table.data);
     if (problem === undefined) onFound(table);
     else setPhase({ kind: "choose", problem });
   };
 
-  const showResult = (result: ImportResult, { name: file, file: { size } }: Source, chosen: DataFileOptions): void => {
-    if (!result.ok && wanted?.embedder !== undefined && (wanted.bytes ?? size) !== size)
+  const showResult = (result: ImportResult, { name: file, file: { size } }: Source, options: DataFileOptions): void => {
+    if (!result.ok && requiredDataset?.embedder !== undefined && (requiredDataset.bytes ?? size) !== size)
       setPhase({
         kind: "choose",
         problem: `${file} is not the file that this run was made with. ${result.problem.message}`,
@@ -153,48 +153,54 @@ export function useFileImport(
     else if (!result.ok) {
       const { message, wantsEncoding = false, columns = wantsEncoding ? [] : undefined } = result.problem;
       if (columns !== undefined) setPhase({ kind: "columns", file, problem: message, columns });
-      else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, chosen) });
-    } else if (wanted === undefined) setPhase({ kind: "preview", read: result });
-    else if ("table" in result) checkFound(result);
-    else if (wanted.embedder === undefined)
+      else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, options) });
+    } else if (requiredDataset === undefined) setPhase({ kind: "preview", read: result });
+    else if ("table" in result) checkRequiredTable(result);
+    else if (requiredDataset.embedder === undefined)
       setPhase({ kind: "choose", problem: `${file} has texts, but this run names no embedder.` });
     else {
-      const problem = describeTextMismatch(wanted, result.textFile);
-      if (problem === undefined) embed(result.textFile, wanted.embedder, checkFound);
+      const problem = describeTextMismatch(requiredDataset, result.textFile);
+      if (problem === undefined) embed(result.textFile, requiredDataset.embedder, checkRequiredTable);
       else setPhase({ kind: "choose", problem });
     }
   };
 
-  const read = ({ file, name }: Source, chosen: DataFileOptions): void => {
+  const readFile = ({ file, name }: Source, options: DataFileOptions): void => {
     source.current = { file, name };
-    setChoices(chosen);
+    setChoices(options);
     setEmbedsQueries(false);
     setPhase({ kind: "choose" });
-    const digest = wanted?.digest;
-    const asked = digest === undefined ? chosen : { ...chosen, wanted: digest };
+    const digest = requiredDataset?.digest;
+    const readOptions = digest === undefined ? options : { ...options, wanted: digest };
     void runTask(
       { verb: "Reading", name },
       (report, signal) => {
-        const reading = readFileInWorker(file, name, asked, (share) => report({ verb: "Reading", name, share }));
-        signal.addEventListener("abort", reading.cancel);
-        return reading.result;
+        const fileReading = readFileInWorker(file, name, readOptions, (progress) =>
+          report({ verb: "Reading", name, share: progress }),
+        );
+        signal.addEventListener("abort", fileReading.cancel);
+        return fileReading.result;
       },
-      (result) => showResult(result, { file, name }, chosen),
+      (result) => showResult(result, { file, name }, options),
     );
   };
 
   // A run that needs the vectors knows how its file was read.
-  const firstChoices: DataFileOptions =
-    wanted === undefined ? {} : { ...choicesIn(wanted), content: wanted.embedder ? undefined : "vectors" };
+  const initialOptions: DataFileOptions =
+    requiredDataset === undefined
+      ? {}
+      : { ...choicesIn(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
 
-  const openFile = (file: File): void => read({ file, name: file.name }, firstChoices);
+  const openFile = (file: File): void => readFile({ file, name: file.name }, initialOptions);
 
   const openAddress = (address: string): void =>
     void runTask(
       { verb: "Reading", name: address },
       (_report, signal) => fetchSource(address, signal),
-      (fetched) =>
-        typeof fetched === "string" ? setPhase({ kind: "choose", problem: fetched }) : read(fetched, firstChoices),
+      (download) =>
+        typeof download === "string"
+          ? setPhase({ kind: "choose", problem: download })
+          : readFile(download, initialOptions),
     );
 
   const from = request?.from;
@@ -218,8 +224,8 @@ export function useFileImport(
     },
     openFile,
     openAddress,
-    readAgain: (chosen) => {
-      if (source.current !== undefined) read(source.current, chosen);
+    readAgain: (options) => {
+      if (source.current !== undefined) readFile(source.current, options);
     },
     recognize,
     embed,

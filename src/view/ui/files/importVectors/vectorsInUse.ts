@@ -14,48 +14,48 @@ interface VectorsInUse {
   readonly lookAgain: () => void;
 }
 
-const inUse = new WeakMap<AppServices, VectorsInUse>();
+const usageByServices = new WeakMap<AppServices, VectorsInUse>();
 
 function datasetsOf({ inputs, siblings = [] }: SavedRun): readonly DatasetName[] {
   return [inputs, ...siblings.map((branch) => branch.inputs)].map(({ config }) => config.workload.dataset);
 }
 
-function neededData({ config, branches, undoRuns, redoRuns }: ViewState): readonly DatasetName[] {
+function listNeededDatasets({ config, branches, undoRuns, redoRuns }: ViewState): readonly DatasetName[] {
   const open = config === undefined ? [] : [config.workload.dataset];
-  const kept = branches.map(({ inputs }) => inputs.config.workload.dataset);
-  return [...open, ...kept, ...[...undoRuns, ...redoRuns].flatMap(datasetsOf)];
+  const branchDatasets = branches.map(({ inputs }) => inputs.config.workload.dataset);
+  return [...open, ...branchDatasets, ...[...undoRuns, ...redoRuns].flatMap(datasetsOf)];
 }
 
 /** Removes unused vectors from memory. The session knows the open run before the first frame arrives. */
-async function unloadUnused({ session, store }: AppServices, opening: Iterable<DatasetName>): Promise<void> {
+async function unloadUnused({ session, store }: AppServices, openingDatasets: Iterable<DatasetName>): Promise<void> {
   const open = await session.inputs().catch(() => undefined);
   if (open === undefined) return;
-  unloadAllBut([open.inputs.config.workload.dataset, ...neededData(store.getState()), ...opening]);
+  unloadAllBut([open.inputs.config.workload.dataset, ...listNeededDatasets(store.getState()), ...openingDatasets]);
 }
 
-function watchUse(services: AppServices): VectorsInUse {
-  const opening = new Set<DatasetName>();
+function trackUsage(services: AppServices): VectorsInUse {
+  const openingDatasets = new Set<DatasetName>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const scheduleUnload = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => void unloadUnused(services, opening), UNLOAD_DELAY_MS);
+    timer = setTimeout(() => void unloadUnused(services, openingDatasets), UNLOAD_DELAY_MS);
   };
-  services.store.subscribe((now, before) => {
+  services.store.subscribe((now, previous) => {
     const isSame =
-      now.config === before.config &&
-      now.branches === before.branches &&
-      now.undoRuns === before.undoRuns &&
-      now.redoRuns === before.redoRuns;
+      now.config === previous.config &&
+      now.branches === previous.branches &&
+      now.undoRuns === previous.undoRuns &&
+      now.redoRuns === previous.redoRuns;
     if (!isSame) scheduleUnload();
   });
-  const made = { opening, lookAgain: scheduleUnload };
-  inUse.set(services, made);
-  return made;
+  const usage = { opening: openingDatasets, lookAgain: scheduleUnload };
+  usageByServices.set(services, usage);
+  return usage;
 }
 
 /** Keeps loaded vectors in memory while `open` opens a run with them, and then as long as some run needs them. */
 export async function withVectors(services: AppServices, table: LoadedTable, open: () => Promise<void>): Promise<void> {
-  const { opening, lookAgain: scheduleUnload } = inUse.get(services) ?? watchUse(services);
+  const { opening, lookAgain: scheduleUnload } = usageByServices.get(services) ?? trackUsage(services);
   registerLoadedTable(table);
   opening.add(table.data);
   try {

@@ -50,8 +50,8 @@ interface LoadFailure {
 }
 
 function applyOverrides(file: ScenarioFile, { seed, data }: ScenarioOverrides): ScenarioFile {
-  const seeded = seed === undefined ? file : { ...file, seed };
-  return data === undefined ? seeded : withLoadedDataset(seeded, data);
+  const seededFile = seed === undefined ? file : { ...file, seed };
+  return data === undefined ? seededFile : withLoadedDataset(seededFile, data);
 }
 
 /** Load failures are ignored here, because parsing the scenario reports them. */
@@ -68,9 +68,9 @@ export function checkDisplayLimits({ config }: Pick<RunInputs, "config">): strin
 }
 
 /** Only the first warning fits in a notice. */
-function formatWarnings(name: string, [first, ...others]: readonly string[]): string | undefined {
+function formatWarnings(name: string, [first, ...otherWarnings]: readonly string[]): string | undefined {
   if (first === undefined) return undefined;
-  return `“${name}” is running, with ${others.length === 0 ? "a warning:" : `${others.length + 1} warnings. The first:`} ${first}`;
+  return `“${name}” is running, with ${otherWarnings.length === 0 ? "a warning:" : `${otherWarnings.length + 1} warnings. The first:`} ${first}`;
 }
 
 /** Parses and compiles a scenario file, or says why it cannot be opened. `name` appears in the messages. */
@@ -79,22 +79,22 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
   const checked = parseScenarioText(text);
   if (!checked.ok) return { problem: `“${name}” cannot be opened: ${checked.problem}` };
   const file = applyOverrides(checked.value, choices);
-  const made = compileScenario(file, { goesOn: true });
-  const whole = scenarioToInputs(file);
-  if (!made.ok || !whole.ok) {
-    if (made.ok) return { problem: `“${name}” cannot be opened.` };
-    const { problem, wanted } = made;
+  const compiled = compileScenario(file, { goesOn: true });
+  const inputsResult = scenarioToInputs(file);
+  if (!compiled.ok || !inputsResult.ok) {
+    if (compiled.ok) return { problem: `“${name}” cannot be opened.` };
+    const { problem, wanted } = compiled;
     return wanted === undefined ? { problem: `“${name}” cannot be opened: ${problem}` } : { problem, wanted };
   }
-  const unshown = checkDisplayLimits(whole.value);
-  if (unshown !== undefined) return { problem: `“${name}” cannot be opened: ${unshown}` };
-  const { title, about, view, puzzle } = made.value;
-  const { config, commands } = whole.value;
+  const limitProblem = checkDisplayLimits(inputsResult.value);
+  if (limitProblem !== undefined) return { problem: `“${name}” cannot be opened: ${limitProblem}` };
+  const { title, about, view, puzzle } = compiled.value;
+  const { config, commands } = inputsResult.value;
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
   // Skip warnings about settings: lessons and puzzles use bad ones on purpose, and an exported run's author has seen
   // them.
-  const isMeant = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
-  const warning = formatWarnings(name, [...checked.warnings, ...(isMeant ? [] : made.value.warnings)]);
+  const isAuthored = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
+  const warning = formatWarnings(name, [...checked.warnings, ...(isAuthored ? [] : compiled.value.warnings)]);
   if (puzzle !== undefined) {
     return { ...createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed), warning };
   }

@@ -6,8 +6,8 @@ import { whyActionUnavailable } from "./performAction.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
-  const blocked = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
-  if (blocked !== undefined) return blocked;
+  const blockedReason = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
+  if (blockedReason !== undefined) return blockedReason;
   if (showsSlides(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
   if (action.isAllowed(state)) return undefined;
   const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;

@@ -27,12 +27,12 @@ const PRESSABLE_SELECTOR =
   "button, a[href], input, [role=button], [role=tab], [role=switch], [role=slider], [role=radio]";
 
 /** True when the focused element handles a key itself, so that the page must ignore it. */
-export function isKeyHandledByTarget(target: EventTarget | null, key: string, reachedByPointer: boolean): boolean {
+export function isKeyHandledByTarget(target: EventTarget | null, key: string, wasFocusedByPointer: boolean): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest(KEY_CONSUMER_SELECTOR) !== null) return true;
   // A text field uses all keys except Escape, which closes the dialog or panel around it.
   if (target.closest(TEXT_INPUT_SELECTOR) !== null) return key !== "Escape";
-  return key === "Space" && !reachedByPointer && target.closest(PRESSABLE_SELECTOR) !== null;
+  return key === "Space" && !wasFocusedByPointer && target.closest(PRESSABLE_SELECTOR) !== null;
 }
 
 /**
@@ -40,22 +40,22 @@ export function isKeyHandledByTarget(target: EventTarget | null, key: string, re
  * of the key is suppressed as well, because some browsers press the button then.
  */
 function listenToSpace(services: AppServices, isByPointer: () => boolean, signal: AbortSignal): void {
-  let isHeld = false;
+  let isKeyHeld = false;
   const onDown = (event: KeyboardEvent) => {
-    const { target: focused } = event;
-    const isOnButton = isByPointer() && focused instanceof Element && focused.matches(PRESSABLE_SELECTOR);
+    const { target: focusedElement } = event;
+    const isOnButton = isByPointer() && focusedElement instanceof Element && focusedElement.matches(PRESSABLE_SELECTOR);
     const state = services.store.getState();
     const isFree =
-      !isKeyHandledByTarget(focused, "Space", true) && state.dialog === undefined && !isPageView(state.view);
-    isHeld = toShortcutKey(event) === "Space" && isOnButton && isFree;
-    if (!isHeld) return;
+      !isKeyHandledByTarget(focusedElement, "Space", true) && state.dialog === undefined && !isPageView(state.view);
+    isKeyHeld = toShortcutKey(event) === "Space" && isOnButton && isFree;
+    if (!isKeyHeld) return;
     event.preventDefault();
     event.stopPropagation();
     if (!event.repeat) void performAction(actionById("playPause"), services);
   };
   const onUp = (event: KeyboardEvent) => {
-    if (isHeld && event.key === " ") event.preventDefault();
-    isHeld = false;
+    if (isKeyHeld && event.key === " ") event.preventDefault();
+    isKeyHeld = false;
   };
   window.addEventListener("keydown", onDown, { capture: true, signal });
   window.addEventListener("keyup", onUp, { capture: true, signal });
@@ -63,43 +63,43 @@ function listenToSpace(services: AppServices, isByPointer: () => boolean, signal
 
 /** Handles keyboard shortcuts until the returned function is called. */
 function listenToKeys(services: AppServices): () => void {
-  let reachedByPointer = false;
+  let wasFocusedByPointer = false;
   const onPointer = () => {
-    reachedByPointer = true;
+    wasFocusedByPointer = true;
   };
   const onKey = (event: KeyboardEvent) => {
-    if (event.key === "Tab" || event.key.startsWith("Arrow")) reachedByPointer = false;
+    if (event.key === "Tab" || event.key.startsWith("Arrow")) wasFocusedByPointer = false;
     const key = toShortcutKey(event);
     const { dialog, hasSingleKeyShortcuts } = services.store.getState();
     if (event.defaultPrevented || event.isComposing || event.repeat || dialog !== undefined) return;
     // With speech input, a single letter may be part of a word (WCAG 2.1.4).
-    if (isKeyHandledByTarget(event.target, key, reachedByPointer) || (key.length === 1 && !hasSingleKeyShortcuts))
+    if (isKeyHandledByTarget(event.target, key, wasFocusedByPointer) || (key.length === 1 && !hasSingleKeyShortcuts))
       return;
-    const action = ACTIONS.find((known) => known.key === key);
+    const action = ACTIONS.find((candidate) => candidate.key === key);
     if (action === undefined || closesPageView(action, services.store.getState())) return;
     if (key !== "Escape") event.preventDefault();
     void performAction(action, services);
   };
-  const ending = new AbortController();
-  const { signal } = ending;
+  const lifetime = new AbortController();
+  const { signal } = lifetime;
   installTypeAhead(services.store, signal);
-  listenToSpace(services, () => reachedByPointer, signal);
+  listenToSpace(services, () => wasFocusedByPointer, signal);
   window.addEventListener("pointerdown", onPointer, { capture: true, signal });
   window.addEventListener("keydown", onKey, { signal });
-  return () => ending.abort();
+  return () => lifetime.abort();
 }
 
 /**
  * Performs a shortcut pressed before the app was ready. The key may be followed by a digit for the list that it opens,
  * or by text for the search field.
  */
-export async function replayEarlyInput(services: AppServices, pressed: string): Promise<void> {
+export async function replayEarlyInput(services: AppServices, input: string): Promise<void> {
   const search = actionById("search");
-  if (pressed[0] === search.key) {
-    startTypeAhead(pressed.slice(1));
+  if (input[0] === search.key) {
+    startTypeAhead(input.slice(1));
     return performAction(search, services);
   }
-  const [first, digit] = pressed.length === 2 ? pressed : [pressed];
+  const [first, digit] = input.length === 2 ? input : [input];
   const action = ACTIONS.find(({ key }) => key === first);
   if (action !== undefined) await performAction(action, services);
   if (digit === undefined) return;
@@ -109,8 +109,8 @@ export async function replayEarlyInput(services: AppServices, pressed: string): 
 /** Handles keyboard shortcuts while the component is on the page. */
 export function useKeyboardShortcuts(services: AppServices): void {
   useEffect(() => {
-    const early = takeEarlyInput((pressed) => pressed !== FIRST_LESSON_INPUT);
-    if (early !== undefined) void replayEarlyInput(services, early);
+    const earlyInput = takeEarlyInput((input) => input !== FIRST_LESSON_INPUT);
+    if (earlyInput !== undefined) void replayEarlyInput(services, earlyInput);
     return listenToKeys(services);
   }, [services]);
 }

@@ -13,7 +13,7 @@ import type { Action, ActionRecord } from "./actionTypes.ts";
 import { performAction } from "./performAction.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
-function whyPageBlocked(state: ViewState, inPuzzle: string): string | undefined {
+function pageBlockedReason(state: ViewState, inPuzzle: string): string | undefined {
   if (state.loadingScenario !== undefined) return "A lesson is opening.";
   return isPuzzleOpen(state) ? inPuzzle : getCompareBlockedReason(state);
 }
@@ -29,11 +29,11 @@ const EXCEPTIONS: Readonly<Partial<Record<ViewName, Partial<ActionRecord>>>> = {
   conflicts: { whyBlocked: getCompareBlockedReason },
   compare: {
     isAllowed: hasRun,
-    whyBlocked: (state) => whyPageBlocked(state, "That could give away the puzzle’s solution."),
+    whyBlocked: (state) => pageBlockedReason(state, "That could give away the puzzle’s solution."),
     whenPresenting: "keepsKey",
   },
   drill: {
-    whyBlocked: (state) => whyPageBlocked(state, UNAVAILABLE.puzzle),
+    whyBlocked: (state) => pageBlockedReason(state, UNAVAILABLE.puzzle),
     whenPresenting: "unavailable",
     perform: showDrill,
   },

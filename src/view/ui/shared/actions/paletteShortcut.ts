@@ -39,10 +39,10 @@ export function usePaletteShortcut(services: AppServices): void {
       }
     };
     // Keep what the user types while the palette is loading.
-    const unsubscribe = store.subscribe((now, before) => {
-      if (now.dialog === before.dialog) return;
+    const unsubscribe = store.subscribe((now, previous) => {
+      if (now.dialog === previous.dialog) return;
       if (now.dialog?.kind === "palette") startTypeAhead();
-      else if (before.dialog?.kind === "palette") takeBufferedTyping();
+      else if (previous.dialog?.kind === "palette") takeBufferedTyping();
     });
     window.addEventListener("keydown", onKey, true);
     return () => {

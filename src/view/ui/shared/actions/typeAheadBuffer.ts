@@ -17,9 +17,9 @@ export function startTypeAhead(text = ""): void {
 
 /** Stops buffering, and returns the text if there is any. */
 export function takeBufferedTyping(): BufferedTyping | undefined {
-  const typed = buffer;
+  const buffered = buffer;
   buffer = undefined;
-  return typed?.text === "" ? undefined : typed;
+  return buffered?.text === "" ? undefined : buffered;
 }
 
 function applyKey({ text, isSent }: BufferedTyping, key: string): BufferedTyping | undefined {
@@ -33,9 +33,9 @@ export function bufferKey(event: KeyboardEvent): void {
   if (buffer === undefined) return;
   if (event.key === "Escape" || event.key === "Tab") takeBufferedTyping();
   const isShortcut = event.metaKey || (event.ctrlKey && !event.altKey);
-  const typed = buffer === undefined || isShortcut ? undefined : applyKey(buffer, event.key);
-  if (typed === undefined) return;
-  buffer = typed;
+  const buffered = buffer === undefined || isShortcut ? undefined : applyKey(buffer, event.key);
+  if (buffered === undefined) return;
+  buffer = buffered;
   event.preventDefault();
   event.stopImmediatePropagation();
 }
@@ -45,8 +45,8 @@ export function bufferKey(event: KeyboardEvent): void {
  * buffer.
  */
 export function installTypeAhead(store: ViewStore, signal: AbortSignal): void {
-  const stop = store.subscribe((now, before) => {
-    if (now.searchFocusRequests > before.searchFocusRequests) startTypeAhead();
+  const stop = store.subscribe((now, previous) => {
+    if (now.searchFocusRequests > previous.searchFocusRequests) startTypeAhead();
   });
   window.addEventListener("keydown", bufferKey, { capture: true, signal });
   window.addEventListener("pointerdown", takeBufferedTyping, { capture: true, signal });

@@ -6,9 +6,9 @@
 export const NARROW_VIEWPORT = "(max-width: 37.5em)";
 const PORTRAIT = "(max-width: 56.25em) and (orientation: portrait)";
 // The fraction leaves no gap for a zoomed viewport, which can be 600.5px wide.
-const WIDE = "(min-width: 56.251em)";
+const WIDE_QUERY = "(min-width: 56.251em)";
 const LANDSCAPE = "(min-width: 37.501em) and (orientation: landscape)";
-const TALL = "(min-height: 35.001em)";
+const TALL_QUERY = "(min-height: 35.001em)";
 
 /** A phone, or a tablet in portrait. The page's sections are stacked. */
 export const PHONE_VIEWPORT = `${NARROW_VIEWPORT}, ${PORTRAIT}`;
@@ -17,7 +17,7 @@ export const PHONE_VIEWPORT = `${NARROW_VIEWPORT}, ${PORTRAIT}`;
 export const SHORT_VIEWPORT = "(max-height: 35em)";
 
 /** Neither a phone nor short. */
-export const LARGE_VIEWPORT = `${WIDE} and ${TALL}, ${LANDSCAPE} and ${TALL}`;
+export const LARGE_VIEWPORT = `${WIDE_QUERY} and ${TALL_QUERY}, ${LANDSCAPE} and ${TALL_QUERY}`;
 
 /** The footer's buttons form one row. This is the opposite of `--spacious`, where they form a block beside the axis. */
 export const SINGLE_ROW_VIEWPORT = `(max-width: 56.25em), ${SHORT_VIEWPORT}`;
@@ -38,8 +38,8 @@ export const CUSTOM_MEDIA_QUERIES = {
   "--small-phone": `${NARROW_VIEWPORT} and (max-height: 50em)`,
   "--low": SHORT_VIEWPORT,
   "--large": LARGE_VIEWPORT,
-  "--spacious": `${WIDE} and ${TALL}`,
-  "--not-phone": `${WIDE}, ${LANDSCAPE}`,
+  "--spacious": `${WIDE_QUERY} and ${TALL_QUERY}`,
+  "--not-phone": `${WIDE_QUERY}, ${LANDSCAPE}`,
   "--low-and-phone": `${NARROW_VIEWPORT} and ${SHORT_VIEWPORT}, ${PORTRAIT} and ${SHORT_VIEWPORT}`,
-  "--low-not-phone": `${WIDE} and ${SHORT_VIEWPORT}, ${LANDSCAPE} and ${SHORT_VIEWPORT}`,
+  "--low-not-phone": `${WIDE_QUERY} and ${SHORT_VIEWPORT}, ${LANDSCAPE} and ${SHORT_VIEWPORT}`,
 } as const;

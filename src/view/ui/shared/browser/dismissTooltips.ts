@@ -36,16 +36,18 @@ function countVisibleParts(anchor: Element): number {
 }
 
 /** Only the style sheets know whether an anchor reveals anything in the current layout. */
-function hidesSomething(anchor: Element): boolean {
-  const before = countVisibleParts(anchor);
+function hidesTooltip(anchor: Element): boolean {
+  const visibleCount = countVisibleParts(anchor);
   dismissTooltip(anchor);
-  return countVisibleParts(anchor) < before;
+  return countVisibleParts(anchor) < visibleCount;
 }
 
 function onKeyDown(event: KeyboardEvent): void {
   if (event.key !== "Escape" || event.isComposing || document.querySelector(ESCAPE_OWNER_SELECTOR) !== null) return;
-  const anchors = [...document.querySelectorAll(ANCHOR_SELECTOR)].filter((one) => one.matches(":hover, :focus-within"));
-  const results = [...anchors.map(hidesSomething), ...[...dismissers].map((dismiss) => dismiss())];
+  const anchors = [...document.querySelectorAll(ANCHOR_SELECTOR)].filter((element) =>
+    element.matches(":hover, :focus-within"),
+  );
+  const results = [...anchors.map(hidesTooltip), ...[...dismissers].map((dismiss) => dismiss())];
   // Someone who is typing means the field, wherever the pointer rests.
   if (!results.includes(true) || (event.target instanceof HTMLInputElement && event.target.type === "text")) return;
   event.preventDefault();

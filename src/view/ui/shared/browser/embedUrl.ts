@@ -8,14 +8,14 @@ export function isEmbedded(query: string = globalThis.location?.search ?? ""): b
 
 /** Returns the URL that opens the same content in the full app. */
 export function toFullPageUrl(address: string): string {
-  const whole = new URL(address);
-  whole.searchParams.delete(EMBED_PARAM);
-  return whole.href;
+  const pageUrl = new URL(address);
+  pageUrl.searchParams.delete(EMBED_PARAM);
+  return pageUrl.href;
 }
 
 /** Returns the URL that opens the same content in the embedded app. */
 export function toEmbedUrl(address: string): string {
-  const framed = new URL(address);
-  framed.searchParams.set(EMBED_PARAM, "1");
-  return framed.href;
+  const embedUrl = new URL(address);
+  embedUrl.searchParams.set(EMBED_PARAM, "1");
+  return embedUrl.href;
 }

@@ -6,17 +6,17 @@ const UPDATE_AVAILABLE_MESSAGE = "A new version is available. Reload the page to
 const UPDATED_MESSAGE = "Replicascope has been updated since your last visit.";
 
 /**
- * Calls `say`, which shows `text`, once no lesson, presentation or other notice is open. If another notice replaces the
+ * Calls `notify`, which shows `text`, once no lesson, presentation or other notice is open. If another notice replaces the
  * text, as the one at the end of a lesson does, the text comes back after it.
  */
-function notifyWhenIdle(store: ViewStore, text: string, say: () => void): void {
-  const look = ({ notice, scenario, isPresenting }: ViewState, before?: ViewState) => {
+function notifyWhenIdle(store: ViewStore, text: string, notify: () => void): void {
+  const notifyIfIdle = ({ notice, scenario, isPresenting }: ViewState, previous?: ViewState) => {
     if (notice !== undefined) return;
-    if (before?.notice?.text === text) stop();
-    else if (scenario === undefined && !isPresenting) say();
+    if (previous?.notice?.text === text) stop();
+    else if (scenario === undefined && !isPresenting) notify();
   };
-  const stop = store.subscribe(look);
-  look(store.getState());
+  const stop = store.subscribe(notifyIfIdle);
+  notifyIfIdle(store.getState());
 }
 
 /** Shows a notice once when this tab has started with a newer version than on the last visit. */
@@ -53,8 +53,8 @@ export async function enableOfflineSupport(store: ViewStore): Promise<void> {
   }
   document.addEventListener("visibilitychange", () => {
     if (document.hidden) return;
-    const looked = serviceWorker.getRegistration().then((registration) => registration?.update());
+    const updateCheck = serviceWorker.getRegistration().then((registration) => registration?.update());
     // The update check fails when offline, which is harmless.
-    looked.catch(() => undefined);
+    updateCheck.catch(() => undefined);
   });
 }

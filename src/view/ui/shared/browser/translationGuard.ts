@@ -26,8 +26,12 @@ function childrenBefore(parent: Node, changes: readonly MutationRecord[]): reado
   for (const { target, addedNodes, removedNodes, previousSibling } of changes.toReversed()) {
     if (target !== parent) continue;
     const added = new Set(addedNodes);
-    const kept = children.filter((child) => !added.has(child));
-    children = kept.toSpliced(previousSibling === null ? 0 : kept.indexOf(previousSibling) + 1, 0, ...removedNodes);
+    const originalChildren = children.filter((child) => !added.has(child));
+    children = originalChildren.toSpliced(
+      previousSibling === null ? 0 : originalChildren.indexOf(previousSibling) + 1,
+      0,
+      ...removedNodes,
+    );
   }
   return children;
 }
@@ -47,9 +51,9 @@ function restore(parent: Node): void {
   // No translated nodes remain if the user turned translation off, or the app replaced the whole text.
   if (children === undefined || ![...parent.childNodes].some(isTranslation)) return;
   for (const child of [...parent.childNodes]) if (!children.includes(child)) child.remove();
-  for (const [at, child] of children.entries()) {
-    const there = parent.childNodes[at] ?? null;
-    if (there !== child) parent.insertBefore(child, there);
+  for (const [index, child] of children.entries()) {
+    const current = parent.childNodes[index] ?? null;
+    if (current !== child) parent.insertBefore(child, current);
   }
 }
 
@@ -70,8 +74,8 @@ function watch(parent: Node, children: readonly Node[]): void {
 }
 
 function recordTranslations(changes: readonly MutationRecord[]): void {
-  const translated = changes.filter(({ addedNodes }) => [...addedNodes].some(isTranslation));
-  for (const parent of new Set(translated.map(({ target }) => target))) {
+  const translations = changes.filter(({ addedNodes }) => [...addedNodes].some(isTranslation));
+  for (const parent of new Set(translations.map(({ target }) => target))) {
     const children = childrenBefore(parent, changes);
     // Ignore changes that the translator makes to its own elements.
     if (!isTranslation(parent) && !children.some(isTranslation)) watch(parent, children);

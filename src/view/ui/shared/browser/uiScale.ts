@@ -18,10 +18,10 @@ const MIN_VIEWPORT = { width: 360, height: 256 };
  * growing when they would no longer fit.
  */
 export function computeScaleFactors(size: number, width: number, height: number) {
-  const own = size / DEFAULT_FONT_SIZE_PX;
-  const screen = computeScreenScale(width / own, height / own);
-  const most = Math.max(1, Math.min(width / MIN_VIEWPORT.width, height / MIN_VIEWPORT.height));
-  return { own, screen, pictures: Math.min(own * screen, most) };
+  const font = size / DEFAULT_FONT_SIZE_PX;
+  const screen = computeScreenScale(width / font, height / font);
+  const maxScale = Math.max(1, Math.min(width / MIN_VIEWPORT.width, height / MIN_VIEWPORT.height));
+  return { own: font, screen, pictures: Math.min(font * screen, maxScale) };
 }
 
 /** Keeps `--own`, `--screen` and `--pictures` up to date for `tokens.css`. */

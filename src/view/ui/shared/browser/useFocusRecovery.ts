@@ -34,17 +34,17 @@ export function focusNarration(): void {
  * again. Returns a cleanup function.
  */
 function keepFocusInNarration(): () => void {
-  let held: Element | undefined;
+  let lastFocused: Element | undefined;
   const changes = new MutationObserver(() => {
     const { activeElement, body } = document;
-    const isLost = held?.isConnected === false && activeElement === body;
+    const isLost = lastFocused?.isConnected === false && activeElement === body;
     if (isLost || activeElement?.matches(".steps-sentence") === true) focusNarration();
   });
   const follow = ({ target }: FocusEvent) => {
-    held = target instanceof Element && target.closest(NARRATION_SELECTOR) !== null ? target : undefined;
-    const around = held?.closest(".app, .embed");
+    lastFocused = target instanceof Element && target.closest(NARRATION_SELECTOR) !== null ? target : undefined;
+    const container = lastFocused?.closest(".app, .embed");
     changes.disconnect();
-    if (around) changes.observe(around, { childList: true, subtree: true });
+    if (container) changes.observe(container, { childList: true, subtree: true });
   };
   document.addEventListener("focusin", follow);
   return () => {
@@ -60,7 +60,7 @@ function keepFocusInNarration(): () => void {
 export function useFocusRecovery(layoutKey: string): void {
   const last = useRef<Element>(undefined);
   const left = useRef(new Map<string, Element>());
-  const shown = useRef(layoutKey);
+  const lastLayoutKey = useRef(layoutKey);
   useEffect(keepFocusInNarration, []);
   useEffect(() => {
     const follow = ({ target }: FocusEvent) => {
@@ -71,18 +71,18 @@ export function useFocusRecovery(layoutKey: string): void {
     return () => document.removeEventListener("focusin", follow);
   }, []);
   useLayoutEffect(() => {
-    const { current: focused } = last;
-    if (shown.current === layoutKey) return undefined;
-    if (focused !== undefined) left.current.set(shown.current, focused);
-    shown.current = layoutKey;
-    if (focused === undefined) return undefined;
+    const { current: focusedElement } = last;
+    if (lastLayoutKey.current === layoutKey) return undefined;
+    if (focusedElement !== undefined) left.current.set(lastLayoutKey.current, focusedElement);
+    lastLayoutKey.current = layoutKey;
+    if (focusedElement === undefined) return undefined;
     // The new part may move the focus itself, so this waits until it has been drawn.
     const timer = setTimeout(() => {
       const { activeElement } = document;
-      const isLost = !focused.isConnected && activeElement === document.body;
-      if (!isLost && !(activeElement === focused && focused.matches(STORY_BUTTON_SELECTOR))) return;
+      const isLost = !focusedElement.isConnected && activeElement === document.body;
+      if (!isLost && !(activeElement === focusedElement && focusedElement.matches(STORY_BUTTON_SELECTOR))) return;
       if (focusOn(findCurrentElement(left.current.get(layoutKey)))) return;
-      FALLBACK_SELECTORS.some((one) => focusOn(document.querySelector(one)));
+      FALLBACK_SELECTORS.some((selector) => focusOn(document.querySelector(selector)));
     });
     return () => clearTimeout(timer);
   }, [layoutKey]);

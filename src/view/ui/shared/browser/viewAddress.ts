@@ -31,7 +31,7 @@ export function listAddressedViews(state: ViewState): readonly MainViewName[] {
 
 export function writeViewAddress(views: readonly MainViewName[]): void {
   const url = new URL(location.href);
-  const shown = views.slice(-1).map((view) => `${VIEW_PARAM}=${getViewName(view)}`);
-  url.search = [...listParamsExceptView(url.search), ...shown].join("&");
+  const viewParams = views.slice(-1).map((view) => `${VIEW_PARAM}=${getViewName(view)}`);
+  url.search = [...listParamsExceptView(url.search), ...viewParams].join("&");
   writeEntry({ [VIEWS_KEY]: views }, url.href);
 }

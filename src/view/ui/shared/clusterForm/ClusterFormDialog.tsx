@@ -57,15 +57,15 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
   );
   // On the stage the form is the view state's dialog, which Back already closes.
   useOverlay(purpose === "drill" ? onClose : undefined);
-  const more = useRef<HTMLDetailsElement>(null);
+  const detailsRef = useRef<HTMLDetailsElement>(null);
   const { setup, dropped, warnings, problems } = resolved;
-  const onText = (field: DraftField, text: string): void => setDraft((before) => withText(before, field, text));
+  const onText = (field: DraftField, text: string): void => setDraft((previous) => withText(previous, field, text));
   const preset = presetOfSystem(draft.system);
   const moreFields = [...describeSettingFields("more", preset), ...describeGeneralFields(TIMING_FIELDS, preset)];
   const hasTimingProblem = moreFields.some(({ field }) => problems[field] !== undefined);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    if (hasTimingProblem && more.current !== null) more.current.open = true;
+    if (hasTimingProblem && detailsRef.current !== null) detailsRef.current.open = true;
     if (setup === undefined) event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
     else onSubmit({ name: name.trim(), setup });
   };
@@ -91,7 +91,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
             onText={onText}
           />
         </div>
-        <details ref={more}>
+        <details ref={detailsRef}>
           <summary className="pad-y-1">
             More{" "}
             <span className="quiet">

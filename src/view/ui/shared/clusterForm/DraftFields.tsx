@@ -54,10 +54,10 @@ export function describeGeneralFields(
 }
 
 export function describeSettingFields(
-  place: SettingGroup["form"],
+  formSection: SettingGroup["form"],
   preset: Preset | undefined,
 ): readonly FieldDescription[] {
-  const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === place));
+  const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === formSection));
   return rows.map(({ name, about, format, choiceNotes = {} }) => ({
     field: fieldOfSetting(name),
     label: name,

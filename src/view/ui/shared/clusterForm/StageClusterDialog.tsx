@@ -15,16 +15,16 @@ export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize
   const shardingLock = useView(whyShardingIsLocked);
   const [open, setOpen] = useState<OpenCluster>();
   useEffect(() => {
-    let isWanted = true;
+    let isMounted = true;
     void notifyOnError(services, async () => {
       const config = await readOpenConfig(services);
       return { config, setup: describeConfig(config) };
-    }).then((read) => {
-      if (isWanted && read === undefined) close();
-      else if (isWanted) setOpen(read);
+    }).then((loaded) => {
+      if (isMounted && loaded === undefined) close();
+      else if (isMounted) setOpen(loaded);
     });
     return () => {
-      isWanted = false;
+      isMounted = false;
     };
   }, [services, close]);
   if (open === undefined) return null;

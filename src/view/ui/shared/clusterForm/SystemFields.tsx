@@ -50,7 +50,7 @@ export function SystemFields({ draft, problem, onChange }: SystemFieldsProps): R
   const { system, failover } = draft;
   const preset = presetOfSystem(system);
   const choose = (value: string): void =>
-    onChange({ ...draft, system: SYSTEMS.find((one) => one === value) ?? system });
+    onChange({ ...draft, system: SYSTEMS.find((candidate) => candidate === value) ?? system });
   return (
     <div className="rows">
       <div className="line tops">
@@ -80,7 +80,7 @@ export function SystemFields({ draft, problem, onChange }: SystemFieldsProps): R
             label="Failover"
             value={failover}
             choices={FAILOVERS}
-            onChoose={(chosen) => onChange({ ...draft, failover: chosen })}
+            onChoose={(choice) => onChange({ ...draft, failover: choice })}
           />
         ) : null}
       </div>

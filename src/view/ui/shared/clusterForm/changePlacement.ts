@@ -9,14 +9,14 @@ import {
 } from "../../../store/controller/controllerPlacements.ts";
 import type { FieldReader } from "./fieldReader.ts";
 
-/** Members that were spread over the zones of `before` are spread over the new zones. */
-export function readPlacement(reader: FieldReader, before: RunConfig, config: RunConfig): RunConfig {
+/** Members that were spread over the zones of `previous` are spread over the new zones. */
+export function readPlacement(reader: FieldReader, previous: RunConfig, config: RunConfig): RunConfig {
   const { controller } = config.cluster;
   if (controller === undefined) return config;
   const zones = listZoneNames(config);
   const choices = listPlacements(controller, zones);
-  const former = before.cluster.controller && findPlacement(before.cluster.controller, listZoneNames(before));
-  const usual = choices.find(({ value }) => value === former?.value) ?? findPlacement(controller, zones);
-  const { options } = reader.choose("placement", usual, choices);
+  const former = previous.cluster.controller && findPlacement(previous.cluster.controller, listZoneNames(previous));
+  const defaultPlacement = choices.find(({ value }) => value === former?.value) ?? findPlacement(controller, zones);
+  const { options } = reader.choose("placement", defaultPlacement, choices);
   return replaceController(config, moveController(controller, options));
 }

@@ -13,8 +13,11 @@ import type { FieldReader } from "./fieldReader.ts";
 
 /** Another database brings its own clients. A setup that cannot name its preset spells out their options. */
 export function followClients(setup: ClusterSetup, preset: Preset, initial: ClusterSetup): ClusterSetup {
-  const kept = presetOfSetup(initial)?.database === preset.database ? setup : withoutOptions(setup, CLIENT_OPTIONS);
-  return kept.cluster?.preset ? kept : { ...kept, workload: mergeWorkload(preset, scenarioOfSetup(kept)) };
+  const keptSetup =
+    presetOfSetup(initial)?.database === preset.database ? setup : withoutOptions(setup, CLIENT_OPTIONS);
+  return keptSetup.cluster?.preset
+    ? keptSetup
+    : { ...keptSetup, workload: mergeWorkload(preset, scenarioOfSetup(keptSetup)) };
 }
 
 /** There is no field if the database has no leader to choose, or if its own setting is shown. */

@@ -45,8 +45,8 @@ function createFormat(row: SettingRow): FieldFormat<SettingValue> {
 }
 
 /** A setting that the others make irrelevant has no field. */
-function readFields(reader: FieldReader, group: SettingGroup, before: SettingValues): SettingValues {
-  const values = { ...before };
+function readFields(reader: FieldReader, group: SettingGroup, previous: SettingValues): SettingValues {
+  const values = { ...previous };
   for (const row of listRows(group)) {
     const value = values[row.name];
     if (value !== undefined && row.name in spellValues(group, values))
@@ -62,16 +62,16 @@ function readFields(reader: FieldReader, group: SettingGroup, before: SettingVal
 export function readSettingFields(
   reader: FieldReader,
   preset: Preset | undefined,
-  before: RunConfig,
-  resized: RunConfig,
-  requested: SettingValues,
+  previous: RunConfig,
+  resizedConfig: RunConfig,
+  requestedValues: SettingValues,
 ): readonly GroupDraft[] {
   return (preset?.database.settings.groups ?? []).flatMap((group) => {
-    const config = group.followsSize ? resized : before;
-    const reading = readGroup(group, config, requested);
-    if (group.form === undefined || reading === undefined || "none" in reading) return [];
+    const config = group.followsSize ? resizedConfig : previous;
+    const groupResult = readGroup(group, config, requestedValues);
+    if (group.form === undefined || groupResult === undefined || "none" in groupResult) return [];
     reader.hideOptions(listMappedOptions(group, config));
-    const values = readFields(reader, group, reading.values);
+    const values = readFields(reader, group, groupResult.values);
     const isEdited = listRows(group).some(({ name }) => reader.isChanged(fieldOfSetting(name)));
     return isEdited || describesExactly(group, config) ? [{ group, values, isEdited }] : [];
   });
@@ -81,19 +81,21 @@ export function readSettingFields(
 export function writeSettings(reader: FieldReader, setup: ClusterSetup, drafts: readonly GroupDraft[]): ClusterSetup {
   const config = configOfSetup(setup);
   const groups = drafts.map(({ group }) => group);
-  const mapped = groups.flatMap((group) => listMappedOptions(group, config));
-  const bare = withoutOptions(setup, [...mapped, ...listRows(...groups).flatMap(({ options }) => options)]);
-  const wanted = Object.fromEntries(drafts.flatMap(({ group, values }) => Object.entries(spellValues(group, values))));
-  const settings = pickChanged(wanted, readSettings(groups, configOfSetup(bare)));
-  const emptied = ["controller", "leaderless", "metadata", "rules", "settings"].map((name) => `cluster.${name}`);
-  const whole = withOption(bare, "cluster.settings", settings);
-  const { problem } = expandSettings(scenarioOfSetup(whole));
+  const mappedOptions = groups.flatMap((group) => listMappedOptions(group, config));
+  const baseSetup = withoutOptions(setup, [...mappedOptions, ...listRows(...groups).flatMap(({ options }) => options)]);
+  const settingTexts = Object.fromEntries(
+    drafts.flatMap(({ group, values }) => Object.entries(spellValues(group, values))),
+  );
+  const settings = pickChanged(settingTexts, readSettings(groups, configOfSetup(baseSetup)));
+  const emptiedPaths = ["controller", "leaderless", "metadata", "rules", "settings"].map((name) => `cluster.${name}`);
+  const fullSetup = withOption(baseSetup, "cluster.settings", settings);
+  const { problem } = expandSettings(scenarioOfSetup(fullSetup));
   if (problem !== undefined) {
     const field = fieldOfSetting(String(problem.path.at(-1)));
     reader.refuse(field, field, formatProblem(problem.message));
   }
   return withoutOptions(
-    whole,
-    emptied.filter((path) => deepEqual(readOption(whole, path), {})),
+    fullSetup,
+    emptiedPaths.filter((path) => deepEqual(readOption(fullSetup, path), {})),
   );
 }

@@ -44,11 +44,11 @@ function limitOf(field: keyof ClusterSize, purpose: Purpose): number {
 
 function sizeFormat(field: keyof ClusterSize, purpose: Purpose, noun: string = field): FieldFormat<number> {
   const max = limitOf(field, purpose);
-  const tooLarge =
+  const tooLargeText =
     purpose === "stage"
       ? `The stage can show up to ${max} ${noun}. Enter fewer, or use the failover drill, which takes up to ${DRILL_LIMITS[field]}.`
       : `The drill takes up to ${max} ${noun}. Enter fewer.`;
-  return countFormat(max, tooLarge, field === "shards" || field === "zones");
+  return countFormat(max, tooLargeText, field === "shards" || field === "zones");
 }
 
 function listZones({ shards, cluster }: RunConfig): readonly MachineZone[] {
@@ -63,15 +63,15 @@ export function sizeOf(config: RunConfig): ClusterSize {
 
 /** One machine for each shard, and equally many in each zone, as far as `limit` allows. */
 function suggestMachines({ shards, replicas, zones }: ClusterSize, limit: number): number {
-  const even = Math.min(Math.ceil(Math.max(shards, replicas) / zones), Math.floor(limit / zones)) * zones;
-  return Math.max(even, replicas, zones);
+  const evenCount = Math.min(Math.ceil(Math.max(shards, replicas) / zones), Math.floor(limit / zones)) * zones;
+  return Math.max(evenCount, replicas, zones);
 }
 
 /** A number of machines that differs from the suggestion was chosen on purpose, so it only grows when it has to. */
-function followMachines(before: ClusterSize, size: ClusterSize, limit: number): number {
-  if (before.machines === undefined || before.machines === suggestMachines(before, limit))
+function followMachines(previous: ClusterSize, size: ClusterSize, limit: number): number {
+  if (previous.machines === undefined || previous.machines === suggestMachines(previous, limit))
     return suggestMachines(size, limit);
-  return Math.max(before.machines, size.replicas, size.zones);
+  return Math.max(previous.machines, size.replicas, size.zones);
 }
 
 /** The number of nodes that the user has typed, if it is valid. */
@@ -81,17 +81,18 @@ function peekNodes({ typed }: ClusterDraft, purpose: Purpose): number | undefine
 }
 
 /** Unless they were chosen on purpose, the shards follow a new number of nodes as the database's default does. */
-function followNodes(before: ClusterSize, nodes: number | undefined, replicas: number, draft: ClusterDraft): number {
+function followNodes(previous: ClusterSize, nodes: number | undefined, replicas: number, draft: ClusterDraft): number {
   const countShards = presetOfSystem(draft.system)?.database.settings.countShards;
-  if (nodes === undefined || countShards === undefined) return before.shards;
-  const isUsual = before.machines === undefined || before.shards === countShards(before.machines, before.replicas);
-  return isUsual ? countShards(nodes, replicas) : before.shards;
+  if (nodes === undefined || countShards === undefined) return previous.shards;
+  const hasDefaultShards =
+    previous.machines === undefined || previous.shards === countShards(previous.machines, previous.replicas);
+  return hasDefaultShards ? countShards(nodes, replicas) : previous.shards;
 }
 
 export function readSize(
   reader: FieldReader,
-  before: ClusterSize,
-  usualReplicas: number,
+  previous: ClusterSize,
+  defaultReplicas: number,
   purpose: Purpose,
   draft: ClusterDraft,
 ): ClusterSize {
@@ -102,25 +103,29 @@ export function readSize(
   const typedNodes = hasNodes ? peekNodes(draft, purpose) : undefined;
   const replicas = reader.read(
     "replicas",
-    Math.min(usualReplicas, typedNodes ?? usualReplicas),
+    Math.min(defaultReplicas, typedNodes ?? defaultReplicas),
     sizeFormat("replicas", purpose),
   );
-  const zones = reader.read("zones", before.zones, sizeFormat("zones", purpose));
+  const zones = reader.read("zones", previous.zones, sizeFormat("zones", purpose));
   // A database keeps its nodes when another field changes, unless they are too few.
-  const formerNodes = preset && (before.machines ?? (hasNodes ? countUsualNodes(preset, usualReplicas) : undefined));
+  const formerNodes =
+    preset && (previous.machines ?? (hasNodes ? countUsualNodes(preset, defaultReplicas) : undefined));
   const keptNodes = formerNodes && Math.max(formerNodes, replicas, zones);
   const newNodes = typedNodes === keptNodes ? undefined : typedNodes;
-  const shards = reader.read("shards", followNodes(before, newNodes, replicas, draft), sizeFormat("shards", purpose));
+  const shards = reader.read("shards", followNodes(previous, newNodes, replicas, draft), sizeFormat("shards", purpose));
   const size = { shards, replicas, zones, machines: undefined };
-  const usual = keptNodes ?? followMachines(before, size, limitOf("machines", purpose));
+  const defaultMachines = keptNodes ?? followMachines(previous, size, limitOf("machines", purpose));
   // A scenario file can describe a single shard on several machines.
-  const isWhole = shards === 1 && (before.machines === undefined || before.shards > 1);
-  if (isWhole && (!hasNodes || reader.read("machines", usual, machinesFormat) === countUsualNodes(preset, replicas))) {
+  const isUnsharded = shards === 1 && (previous.machines === undefined || previous.shards > 1);
+  if (
+    isUnsharded &&
+    (!hasNodes || reader.read("machines", defaultMachines, machinesFormat) === countUsualNodes(preset, replicas))
+  ) {
     const problem = `Each zone needs a replica. Enter at most ${plural(replicas, "zone")}, or at least ${zones} replicas.`;
     if (zones > replicas && reader.problems.shards === undefined) reader.refuse("zones", "replicas", problem);
     return size;
   }
-  const machines = reader.read("machines", usual, machinesFormat);
+  const machines = reader.read("machines", defaultMachines, machinesFormat);
   if (machines < replicas) {
     const problem = `Each replica of a shard needs its own ${noun}. Enter at least ${replicas} ${noun}s, or fewer replicas.`;
     reader.refuse("machines", "replicas", problem);
@@ -149,7 +154,10 @@ function replaceZones(config: RunConfig, former: readonly MachineZone[], count: 
   const spread = count === 1 ? [] : spreadOverZones(replicaIds(memberCount(config)), count);
   // A region's name may not be valid for a zone.
   const keepsNames = former.length === count && (shards === undefined || shards.zones !== undefined);
-  const zones = spread.map((zone, at) => ({ ...zone, name: (keepsNames ? former[at]?.name : undefined) ?? zone.name }));
+  const zones = spread.map((zone, index) => ({
+    ...zone,
+    name: (keepsNames ? former[index]?.name : undefined) ?? zone.name,
+  }));
   const regions = shards === undefined ? zones.map(({ name, machines }) => ({ name, replicas: machines })) : [];
   return {
     ...config,
@@ -160,26 +168,29 @@ function replaceZones(config: RunConfig, former: readonly MachineZone[], count: 
 }
 
 /** The size must be possible. Zones and their latencies stay for as long as they fit the new size. */
-export function changeSize(before: RunConfig, size: ClusterSize): RunConfig {
-  const old = sizeOf(before);
-  const patched = createPatchedRun(before, { replicaCount: size.replicas }).config;
+export function changeSize(previous: RunConfig, size: ClusterSize): RunConfig {
+  const oldSize = sizeOf(previous);
+  const patchedConfig = createPatchedRun(previous, { replicaCount: size.replicas }).config;
   const { machines } = size;
-  const resized =
+  const resizedConfig =
     machines === undefined
-      ? patched
+      ? patchedConfig
       : withoutOverloadOptions({
-          ...patched,
-          network: restrictNetwork(before.network, machines),
-          shards: resizeShards(before.shards, size, machines),
+          ...patchedConfig,
+          network: restrictNetwork(previous.network, machines),
+          shards: resizeShards(previous.shards, size, machines),
         });
-  const hasSameMembers = machines === old.machines && (machines !== undefined || size.replicas === old.replicas);
+  const hasSameMembers =
+    machines === oldSize.machines && (machines !== undefined || size.replicas === oldSize.replicas);
   // `createPatchedRun` gives new replicas the latencies of their region, but can leave the regions uneven.
-  const keepsLatencies = machines === undefined && old.machines === undefined && before.network.overrides.length > 0;
+  const keepsLatencies =
+    machines === undefined && oldSize.machines === undefined && previous.network.overrides.length > 0;
   const keepsZones =
-    size.zones === old.zones && sizeOf(resized).zones === old.zones && (hasSameMembers || keepsLatencies);
-  const hasAllZones = listZones(resized).length === listZones(before).length;
-  const zoned = keepsZones && hasAllZones ? resized : replaceZones(resized, listZones(before), size.zones);
+    size.zones === oldSize.zones && sizeOf(resizedConfig).zones === oldSize.zones && (hasSameMembers || keepsLatencies);
+  const hasAllZones = listZones(resizedConfig).length === listZones(previous).length;
+  const zonedConfig =
+    keepsZones && hasAllZones ? resizedConfig : replaceZones(resizedConfig, listZones(previous), size.zones);
   // `createPatchedRun` has fitted the controller to a cluster without shards, and to the former zones.
-  const { controller } = before.cluster;
-  return fitController({ ...zoned, cluster: { ...zoned.cluster, ...(controller && { controller }) } });
+  const { controller } = previous.cluster;
+  return fitController({ ...zonedConfig, cluster: { ...zonedConfig.cluster, ...(controller && { controller }) } });
 }

@@ -27,11 +27,11 @@ export function buildSystemDefaults(
 /** Replaces all replication settings. The hardware, the index, the regions and a chosen place of the controller stay. */
 function replaceReplication(config: RunConfig, from: SystemChoice, to: SystemChoice): RunConfig {
   const { replicaCount, regions } = config.cluster;
-  const { controller, ...fresh } = buildSystemDefaults(to, replicaCount).cluster;
+  const { controller, ...defaults } = buildSystemDefaults(to, replicaCount).cluster;
   const { region, members } = config.cluster.controller ?? {};
   const isPlaced = region !== undefined || members !== buildSystemDefaults(from).cluster.controller?.members;
   const cluster: ClusterConfig = {
-    ...fresh,
+    ...defaults,
     ...pickHardware(config.cluster),
     regions,
     ...(controller && { controller: isPlaced ? moveController(controller, { region, members }) : controller }),
@@ -47,11 +47,11 @@ export function changeSystem(config: RunConfig, from: SystemChoice, to: SystemCh
       const { mode, writeQuorum } = buildSystemDefaults(to, config.cluster.replicaCount).cluster;
       return { ...config, cluster: { ...config.cluster, mode, writeQuorum } };
     }
-    const replaced = replaceReplication(config, from, to);
-    return convertConfig(replaced.cluster.mode, replaced, []);
+    const replacedConfig = replaceReplication(config, from, to);
+    return convertConfig(replacedConfig.cluster.mode, replacedConfig, []);
   }
-  const converted = convertConfig(to.system, config, []);
-  if (!hasLeader(converted.cluster)) return converted;
-  if (to.failover === "election") return removeController(converted);
-  return hasController(converted.cluster) ? converted : addController(converted);
+  const convertedConfig = convertConfig(to.system, config, []);
+  if (!hasLeader(convertedConfig.cluster)) return convertedConfig;
+  if (to.failover === "election") return removeController(convertedConfig);
+  return hasController(convertedConfig.cluster) ? convertedConfig : addController(convertedConfig);
 }

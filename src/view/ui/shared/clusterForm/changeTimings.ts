@@ -14,23 +14,23 @@ import { type FieldReader, formatExactDuration, optionalFormat, rangeFormat, tim
 const TIMING = timeFormat(LIMITS.timing);
 const LONG_TIMEOUT = timeFormat(LIMITS.controllerTimeout);
 
-function readController(reader: FieldReader, before: ControllerConfig): ControllerConfig {
-  const pingInterval = reader.read("pingInterval", before.pingInterval, TIMING);
-  const failoverAfter = reader.read("failoverAfter", before.failoverAfter, LONG_TIMEOUT);
-  const lease = reader.read("lease", before.lease, optionalFormat(LONG_TIMEOUT, "none"));
+function readController(reader: FieldReader, previous: ControllerConfig): ControllerConfig {
+  const pingInterval = reader.read("pingInterval", previous.pingInterval, TIMING);
+  const failoverAfter = reader.read("failoverAfter", previous.failoverAfter, LONG_TIMEOUT);
+  const lease = reader.read("lease", previous.lease, optionalFormat(LONG_TIMEOUT, "none"));
   const advice = `Enter more than ${formatExactDuration(pingInterval)}, or shorten the ping interval.`;
   if (failoverAfter <= pingInterval)
     reader.refuse("failoverAfter", "pingInterval", `Healthy replicas would time out between two pings. ${advice}`);
   if (lease !== undefined && lease <= pingInterval)
     reader.refuse("lease", "pingInterval", `The lease would expire between two pings. ${advice}`);
   // By default, the lag limit is the failover timeout.
-  const maxLag = before.maxLag === before.failoverAfter ? failoverAfter : before.maxLag;
-  return { ...before, pingInterval, failoverAfter, lease, maxLag };
+  const maxLag = previous.maxLag === previous.failoverAfter ? failoverAfter : previous.maxLag;
+  return { ...previous, pingInterval, failoverAfter, lease, maxLag };
 }
 
-function readElections(reader: FieldReader, before: ClusterConfig): ClusterConfig {
-  const electionTimeout = reader.read("electionTimeout", before.electionTimeout, rangeFormat(LIMITS.timing));
-  const heartbeatInterval = reader.read("heartbeatInterval", before.heartbeatInterval, TIMING);
+function readElections(reader: FieldReader, previous: ClusterConfig): ClusterConfig {
+  const electionTimeout = reader.read("electionTimeout", previous.electionTimeout, rangeFormat(LIMITS.timing));
+  const heartbeatInterval = reader.read("heartbeatInterval", previous.heartbeatInterval, TIMING);
   const { min, max } = electionTimeout;
   // Lessons use such timings on purpose, so only the user's own changes are refused.
   if (min === max && reader.isChanged("electionTimeout")) {
@@ -41,7 +41,7 @@ function readElections(reader: FieldReader, before: ClusterConfig): ClusterConfi
     const problem = `Followers would replace a healthy leader. Enter less than ${formatExactDuration(min)}, or raise the election timeout.`;
     reader.refuse("heartbeatInterval", "electionTimeout", problem);
   }
-  return { ...before, electionTimeout, heartbeatInterval };
+  return { ...previous, electionTimeout, heartbeatInterval };
 }
 
 /** Undefined for a latency that one range cannot describe. */
@@ -51,18 +51,18 @@ function rangeOfLatency({ quality: { latency, latencyByClass } }: NetworkConfig)
   return latency.kind === "uniform" ? { min: latency.low, max: latency.high } : undefined;
 }
 
-function readNetwork(reader: FieldReader, before: NetworkConfig): NetworkConfig {
-  const usual = rangeOfLatency(before);
+function readNetwork(reader: FieldReader, previous: NetworkConfig): NetworkConfig {
+  const defaultRange = rangeOfLatency(previous);
   const format = rangeFormat(LIMITS.latency);
   const range =
-    usual === undefined
-      ? reader.read("latency", usual, optionalFormat(format, "custom"))
-      : reader.read("latency", usual, format);
-  if (range === undefined || range === usual) return before;
+    defaultRange === undefined
+      ? reader.read("latency", defaultRange, optionalFormat(format, "custom"))
+      : reader.read("latency", defaultRange, format);
+  if (range === undefined || range === defaultRange) return previous;
   const { min, max } = range;
   const latency: LatencyModel =
     min === max ? { kind: "constant", value: min } : { kind: "uniform", low: min, high: max };
-  return { ...before, quality: { ...before.quality, latency, latencyByClass: undefined } };
+  return { ...previous, quality: { ...previous.quality, latency, latencyByClass: undefined } };
 }
 
 /** `drilledPreset` is undefined outside the drill, where a preset does not affect the restart time. */

@@ -76,14 +76,14 @@ export function draftOfSetup(setup: ClusterSetup): ClusterDraft {
 }
 
 /** True for two presets of one database, between which all other settings carry over. */
-export function isSameDatabase(one: System, other: System): boolean {
-  return !isPlainMode(one) && presetOfSystem(one)?.database === presetOfSystem(other)?.database;
+export function isSameDatabase(a: System, b: System): boolean {
+  return !isPlainMode(a) && presetOfSystem(a)?.database === presetOfSystem(b)?.database;
 }
 
 /** Editing the setting that tells two presets apart selects the other preset, so that the two controls always agree. */
 export function withText(draft: ClusterDraft, field: DraftField, text: string): ClusterDraft {
   const preset = presetOfSystem(draft.system);
-  const name = Object.keys(preset?.selectedBy ?? {}).find((known) => fieldOfSetting(known) === field);
+  const name = Object.keys(preset?.selectedBy ?? {}).find((candidate) => fieldOfSetting(candidate) === field);
   if (preset && name) return { ...draft, system: selectVariant(preset, { ...preset.selectedBy, [name]: text }).name };
   return { ...draft, typed: { ...draft.typed, [field]: text } };
 }

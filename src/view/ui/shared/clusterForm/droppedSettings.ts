@@ -43,10 +43,10 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
   ["the metadata’s first leader", ({ cluster }) => cluster.metadata?.firstMember],
   [
     "the controller’s other options",
-    ({ cluster: { controller: own } }) =>
-      own && [
-        ...OTHER_CONTROLLER_OPTIONS.map((name) => readOption(own, name)),
-        own.maxLag === own.failoverAfter ? undefined : own.maxLag,
+    ({ cluster: { controller } }) =>
+      controller && [
+        ...OTHER_CONTROLLER_OPTIONS.map((name) => readOption(controller, name)),
+        controller.maxLag === controller.failoverAfter ? undefined : controller.maxLag,
       ],
   ],
   ["the choice of indexed replicas", ({ cluster }) => cluster.searchIndex?.replicas],
@@ -68,19 +68,23 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
   ["the limit of replicas per machine", ({ shards }) => shards?.room],
 ];
 
-/** `usual` has the defaults of the former database or mode, which nobody has chosen and so nobody misses. */
-export function listDroppedSettings(before: RunConfig, usual: RunConfig, after: RunConfig): readonly string[] {
+/** `defaults` has the defaults of the former database or mode, which nobody has chosen and so nobody misses. */
+export function listDroppedSettings(previous: RunConfig, defaults: RunConfig, next: RunConfig): readonly string[] {
   const names = HIDDEN_SETTINGS.filter(
-    ([, read]) => !deepEqual(read(before), read(usual)) && !deepEqual(read(before), read(after)),
+    ([, readSetting]) =>
+      !deepEqual(readSetting(previous), readSetting(defaults)) && !deepEqual(readSetting(previous), readSetting(next)),
   ).map(([name]) => name);
-  const [listed, members] = [before, after].map(({ cluster }) => cluster.controller?.members);
-  if (typeof listed === "object" && !deepEqual(listed, members)) names.push("the list of the controller’s members");
-  const hadZones = (before.shards?.zones ?? before.cluster.regions).length > 0;
-  const [links, kept] = [before.network.overrides.length, after.network.overrides.length];
-  if (kept < links)
-    names.push(kept === 0 && hadZones ? "the latencies between zones" : "the settings of links that no longer exist");
-  const { readQuorum } = before.cluster;
-  if (readQuorum !== usual.cluster.readQuorum && readQuorum !== after.cluster.readQuorum)
+  const [oldMembers, members] = [previous, next].map(({ cluster }) => cluster.controller?.members);
+  if (typeof oldMembers === "object" && !deepEqual(oldMembers, members))
+    names.push("the list of the controller’s members");
+  const hadZones = (previous.shards?.zones ?? previous.cluster.regions).length > 0;
+  const [links, keptLinks] = [previous.network.overrides.length, next.network.overrides.length];
+  if (keptLinks < links)
+    names.push(
+      keptLinks === 0 && hadZones ? "the latencies between zones" : "the settings of links that no longer exist",
+    );
+  const { readQuorum } = previous.cluster;
+  if (readQuorum !== defaults.cluster.readQuorum && readQuorum !== next.cluster.readQuorum)
     names.push("the read quorum R");
   return names;
 }

@@ -23,12 +23,12 @@ export class FieldReader {
   readonly problems: Partial<Record<DraftField, string>> = {};
   /** For the fields whose choices depend on the cluster. */
   readonly choices: Partial<Record<DraftField, readonly Choice[]>> = {};
-  readonly #typed: FieldTexts;
+  readonly #editedTexts: FieldTexts;
   readonly #changed = new Set<DraftField>();
   readonly #hiddenOptions = new Set<string>();
 
-  constructor(typed: FieldTexts) {
-    this.#typed = typed;
+  constructor(editedTexts: FieldTexts) {
+    this.#editedTexts = editedTexts;
   }
 
   /** Removes the general fields of these options, because the database's own settings replace them. */
@@ -36,45 +36,45 @@ export class FieldReader {
     for (const path of paths) this.#hiddenOptions.add(path);
   }
 
-  /** The typed value. Returns `usual` if the field is unchanged or wrong, so that later fields can still be read. */
-  read<Value>(field: DraftField, usual: Value, { format, parse }: FieldFormat<Value>): Value {
-    if (this.#hiddenOptions.has(OPTION_OF_FIELD[field] ?? "")) return usual;
-    const text = this.#typed[field] ?? format(usual);
+  /** The typed value. Returns `fallback` if the field is unchanged or wrong, so that later fields can still be read. */
+  read<Value>(field: DraftField, fallback: Value, { format, parse }: FieldFormat<Value>): Value {
+    if (this.#hiddenOptions.has(OPTION_OF_FIELD[field] ?? "")) return fallback;
+    const text = this.#editedTexts[field] ?? format(fallback);
     this.texts[field] = text;
-    if (text.trim() === format(usual)) return usual;
+    if (text.trim() === format(fallback)) return fallback;
     const parsed = parse(text.trim());
     this.#changed.add(field);
     if ("value" in parsed) return parsed.value;
     this.problems[field] = parsed.problem;
-    return usual;
+    return fallback;
   }
 
-  /** The selected choice. Returns `usual` if the user has selected none, or one that is no longer offered. */
-  choose<Option extends Choice>(field: DraftField, usual: Option, choices: readonly Option[]): Option {
-    const chosen = choices.find(({ value }) => value === this.#typed[field]) ?? usual;
-    this.texts[field] = chosen.value;
+  /** The selected choice. Returns `fallback` if the user has selected none, or one that is no longer offered. */
+  choose<Option extends Choice>(field: DraftField, fallback: Option, choices: readonly Option[]): Option {
+    const option = choices.find(({ value }) => value === this.#editedTexts[field]) ?? fallback;
+    this.texts[field] = option.value;
     this.choices[field] = choices;
-    return chosen;
+    return option;
   }
 
   isChanged(field: DraftField): boolean {
     return this.#changed.has(field);
   }
 
-  /** Reports that `field` contradicts `other`, unless it is hidden or one of them is already wrong by itself. */
-  refuse(field: DraftField, other: DraftField, problem: string): void {
-    if (field in this.texts && this.problems[other] === undefined) this.problems[field] ??= problem;
+  /** Reports that `field` contradicts `otherField`, unless it is hidden or one of them is already wrong by itself. */
+  refuse(field: DraftField, otherField: DraftField, problem: string): void {
+    if (field in this.texts && this.problems[otherField] === undefined) this.problems[field] ??= problem;
   }
 }
 
-/** With `none`, an empty field, "0" and words such as "no shards" mean 1. */
-export function countFormat(max: number, tooLarge: string, none = false): FieldFormat<number> {
+/** With `allowsNone`, an empty field, "0" and words such as "no shards" mean 1. */
+export function countFormat(max: number, tooLargeText: string, allowsNone = false): FieldFormat<number> {
   return {
     format: String,
     parse: (text) => {
-      if (none && /^(0|no(ne| \w+)?)?$/i.test(text)) return { value: 1 };
+      if (allowsNone && /^(0|no(ne| \w+)?)?$/i.test(text)) return { value: 1 };
       if (!/^\d+$/.test(text) || Number(text) < 1) return { problem: `Enter a whole number from 1 to ${max}.` };
-      return Number(text) > max ? { problem: tooLarge } : { value: Number(text) };
+      return Number(text) > max ? { problem: tooLargeText } : { value: Number(text) };
     },
   };
 }
@@ -86,13 +86,13 @@ export function formatExactDuration(time: Micros): string {
 
 function parseTime(text: string, { min, max }: Limit<Micros>): Parsed<Micros> {
   // A comma before three digits separates thousands. Any other comma is a decimal point.
-  const plain = text
+  const digits = text
     .toLowerCase()
     .replace(/(?<=[1-9]\d*),(?=\d{3}\b)/, "")
     .replace(",", ".");
-  if (durationTextProblem(plain) !== undefined)
+  if (durationTextProblem(digits) !== undefined)
     return { problem: "Enter a time with its unit, such as 150 ms or 2 s." };
-  const value = parseDuration(plain);
+  const value = parseDuration(digits);
   if (value >= min && value <= max) return { value };
   return { problem: `Enter a time from ${formatExactDuration(min)} to ${formatExactDuration(max)}.` };
 }
@@ -101,11 +101,11 @@ export function timeFormat(limit: Limit<Micros>): FieldFormat<Micros> {
   return { format: formatExactDuration, parse: (text) => parseTime(text, limit) };
 }
 
-/** An empty field, or the word `absent`, means that there is no value. */
-export function optionalFormat<Value>(inner: FieldFormat<Value>, absent: string): FieldFormat<Value | undefined> {
+/** An empty field, or the word `emptyText`, means that there is no value. */
+export function optionalFormat<Value>(inner: FieldFormat<Value>, emptyText: string): FieldFormat<Value | undefined> {
   return {
-    format: (value) => (value === undefined ? absent : inner.format(value)),
-    parse: (text) => (text === "" || text.toLowerCase() === absent ? { value: undefined } : inner.parse(text)),
+    format: (value) => (value === undefined ? emptyText : inner.format(value)),
+    parse: (text) => (text === "" || text.toLowerCase() === emptyText ? { value: undefined } : inner.parse(text)),
   };
 }
 
@@ -115,8 +115,8 @@ export function rangeFormat(limit: Limit<Micros>): FieldFormat<Limit<Micros>> {
     format: ({ min, max }) =>
       min === max ? formatExactDuration(min) : `${formatExactDuration(min)} to ${formatExactDuration(max)}`,
     parse: (text) => {
-      const [first = "", last = first, ...others] = text.split(/-|–|to/).map((part) => part.trim());
-      if (others.length > 0) return { problem: "Enter one time or a range, such as 10 ms to 15 ms." };
+      const [first = "", last = first, ...extraParts] = text.split(/-|–|to/).map((part) => part.trim());
+      if (extraParts.length > 0) return { problem: "Enter one time or a range, such as 10 ms to 15 ms." };
       const unit = /\d$/.test(first) ? last.replace(/^[\d.,]+/, "") : "";
       const [low, high] = [parseTime(first + unit, limit), parseTime(last, limit)];
       if ("problem" in low) return low;

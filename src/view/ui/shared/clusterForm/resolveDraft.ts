@@ -60,17 +60,17 @@ export interface ResolvedDraft {
 }
 
 /** Quorums that had their default keep it at the new size. */
-function readQuorums(reader: FieldReader, draft: ClusterDraft, before: RunConfig, config: RunConfig): RunConfig {
+function readQuorums(reader: FieldReader, draft: ClusterDraft, previous: RunConfig, config: RunConfig): RunConfig {
   const { replicaCount } = config.cluster;
-  const then = buildSystemDefaults(draft, before.cluster.replicaCount).cluster;
+  const previousDefaults = buildSystemDefaults(draft, previous.cluster.replicaCount).cluster;
   const now = buildSystemDefaults(draft, replicaCount).cluster;
   const follow = (key: "writeQuorum" | "readQuorum"): number =>
-    before.cluster[key] === then[key] ? now[key] : config.cluster[key];
-  const tooLarge = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
+    previous.cluster[key] === previousDefaults[key] ? now[key] : config.cluster[key];
+  const tooLargeText = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
   // While the replica count is wrong, it cannot limit W.
   const limit = reader.problems.replicas === undefined ? replicaCount : MAX_REPLICAS;
   const writeQuorum = waitsForW(config.cluster)
-    ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(limit, tooLarge))
+    ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(limit, tooLargeText))
     : follow("writeQuorum");
   const cluster = { ...config.cluster, writeQuorum, readQuorum: follow("readQuorum") };
   return convertConfig(cluster.mode, { ...config, cluster }, []);
@@ -93,10 +93,10 @@ function followShardSearches(config: RunConfig, draft: ClusterDraft): RunConfig 
 }
 
 /** The workload stays as it was written, so that its hedge delay still follows the latency. */
-function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunConfig): ClusterSetup["workload"] {
+function encodeWorkload(initial: ClusterSetup, previous: RunConfig, config: RunConfig): ClusterSetup["workload"] {
   const { clientTimeout } = config.workload;
   const workload =
-    clientTimeout === before.workload.clientTimeout
+    clientTimeout === previous.workload.clientTimeout
       ? initial.workload
       : {
           ...workloadRates(scenarioOfSetup(initial)),
@@ -107,13 +107,13 @@ function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunCon
   return withoutOverloadOptions({ cluster: {}, workload }).workload;
 }
 
-function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConfig, config: RunConfig): ClusterSetup {
-  const workload = encodeWorkload(initial, before, config);
+function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, previous: RunConfig, config: RunConfig): ClusterSetup {
+  const workload = encodeWorkload(initial, previous, config);
   const preset = presetOfSystem(draft.system);
-  const written = { ...encodeTopology(config, preset?.name), workload };
-  const setup = preset ? followClients(written, preset, initial) : written;
+  const encoded = { ...encodeTopology(config, preset?.name), workload };
+  const setup = preset ? followClients(encoded, preset, initial) : encoded;
   // Round trips between regions are much shorter than the links that they stand for.
-  const keepsNetwork = deepEqual(sizeOf(before), sizeOf(config)) && deepEqual(before.network, config.network);
+  const keepsNetwork = deepEqual(sizeOf(previous), sizeOf(config)) && deepEqual(previous.network, config.network);
   const shorter = { ...setup, network: initial.network };
   return keepsNetwork && checkSetup(shorter).ok && hasSameSettings(configOfSetup(shorter), configOfSetup(setup))
     ? shorter
@@ -151,56 +151,56 @@ function listWarnings({ cluster, workload: { dataset } }: RunConfig, purpose: Pu
 
 export function resolveDraft({ initial, purpose, shardingLock }: FormContext, draft: ClusterDraft): ResolvedDraft {
   const reader = new FieldReader(draft.typed);
-  const before = configOfSetup(initial);
+  const previous = configOfSetup(initial);
   const first = draftOfSetup(initial);
-  const old = sizeOf(before);
+  const oldSize = sizeOf(previous);
   const preset = presetOfSystem(draft.system);
   const keepsSettings =
     isSameDatabase(first.system, draft.system) || (isPlainMode(first.system) && preset === undefined);
   const size = readSize(
     reader,
-    old,
-    keepsSettings ? old.replicas : (preset?.cluster.replicas ?? old.replicas),
+    oldSize,
+    keepsSettings ? oldSize.replicas : (preset?.cluster.replicas ?? oldSize.replicas),
     purpose,
     draft,
   );
   const lockable =
-    old.machines === undefined ? (["shards", "machines"] as const) : (["shards", "zones", "machines"] as const);
-  const locked = lockable.find((field) => size[field] !== old[field]);
-  if (shardingLock !== undefined && locked !== undefined) reader.refuse(locked, locked, shardingLock);
+    oldSize.machines === undefined ? (["shards", "machines"] as const) : (["shards", "zones", "machines"] as const);
+  const lockedField = lockable.find((field) => size[field] !== oldSize[field]);
+  if (shardingLock !== undefined && lockedField !== undefined) reader.refuse(lockedField, lockedField, shardingLock);
 
-  const converted = changeSystem(before, first, draft);
-  const { file: plain, given } = expandSettings(scenarioOfSetup(initial));
-  const sized = changeSize(converted, size);
-  const groups = readSettingFields(reader, preset, converted, sized, {
+  const convertedConfig = changeSystem(previous, first, draft);
+  const { file: expandedFile, given } = expandSettings(scenarioOfSetup(initial));
+  const sizedConfig = changeSize(convertedConfig, size);
+  const groups = readSettingFields(reader, preset, convertedConfig, sizedConfig, {
     ...(keepsSettings && given),
     ...preset?.selectedBy,
   });
-  const resized = readQuorums(reader, draft, converted, sized);
-  const searched = keepsSettings && before.shards ? resized : followShardSearches(resized, draft);
-  const keepsDelay = keepsSettings && supports("healing", before);
-  const timed = readTimings(
+  const resizedConfig = readQuorums(reader, draft, convertedConfig, sizedConfig);
+  const searchConfig = keepsSettings && previous.shards ? resizedConfig : followShardSearches(resizedConfig, draft);
+  const keepsDelay = keepsSettings && supports("healing", previous);
+  const timedConfig = readTimings(
     reader,
-    keepsDelay ? searched : followHealDelay(searched, draft, purpose),
+    keepsDelay ? searchConfig : followHealDelay(searchConfig, draft, purpose),
     purpose === "stage" ? undefined : preset,
   );
-  const { config: renamed, warning } = renameReservedZone(timed);
-  const placed = readPlacement(reader, converted, renamed);
-  const config = purpose === "drill" ? readSearchTarget(reader, placed, preset) : placed;
+  const { config: renamedConfig, warning } = renameReservedZone(timedConfig);
+  const placedConfig = readPlacement(reader, convertedConfig, renamedConfig);
+  const config = purpose === "drill" ? readSearchTarget(reader, placedConfig, preset) : placedConfig;
 
   const { texts, choices, problems } = reader;
   const refused = { texts, choices, problems, dropped: [], warnings: [] };
   if (Object.keys(problems).length > 0) return refused;
-  const isUnchanged = hasSameSettings(before, config) && !groups.some(({ isEdited }) => isEdited);
+  const isUnchanged = hasSameSettings(previous, config) && !groups.some(({ isEdited }) => isEdited);
   const setup = isUnchanged
     ? initial
-    : addSettings(reader, encodeSetup(plain, draft, before, config), draft, config, groups);
+    : addSettings(reader, encodeSetup(expandedFile, draft, previous, config), draft, config, groups);
   if (Object.keys(problems).length > 0) return refused;
   const checked = checkSetup(setup);
   if (!checked.ok) return { ...refused, problems: { system: checked.problem } };
   const result = configOfSetup(checked.value);
-  const usual = buildSystemDefaults(first, old.replicas, before.shards !== undefined);
-  const dropped = listDroppedSettings(before, usual, { ...placed, workload: result.workload });
+  const defaults = buildSystemDefaults(first, oldSize.replicas, previous.shards !== undefined);
+  const dropped = listDroppedSettings(previous, defaults, { ...placedConfig, workload: result.workload });
   const warnings = [
     ...warnAboutDatabase(scenarioOfSetup(checked.value), result),
     ...warnAboutMajority(result),

@@ -39,14 +39,14 @@ export async function startCluster(services: AppServices, open: OpenCluster, set
 
 const steps = new SerialQueue();
 
-/** Starts a new run with `by` more replicas. Asks first if the run has a script, or if the form would warn. */
-export function stepReplicaCount(services: AppServices, by: number): Promise<void> {
+/** Starts a new run with `delta` more replicas. Asks first if the run has a script, or if the form would warn. */
+export function stepReplicaCount(services: AppServices, delta: number): Promise<void> {
   return steps.take(async () => {
-    const shown = await readOpenConfig(services);
+    const openConfig = await readOpenConfig(services);
     const { inputs } = await services.session.inputs();
     // After a quick earlier step, no frame shows the new run yet.
-    const open = inputs.commands.length === 0 ? inputs.config : shown;
-    const replicaCount = open.cluster.replicaCount + by;
+    const open = inputs.commands.length === 0 ? inputs.config : openConfig;
+    const replicaCount = open.cluster.replicaCount + delta;
     const { setup, problems, warnings } = resizeSetup(describeConfig(open), replicaCount);
     const { notify, scenario, openDialog } = services.store.getState();
     if (setup === undefined) return notify(`N cannot be ${replicaCount}. ${Object.values(problems).join(" ")}`);

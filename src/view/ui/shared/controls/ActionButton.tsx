@@ -40,8 +40,8 @@ interface ActionButtonProps extends Omit<TooltipButtonProps, "name" | "tip"> {
 
 /** A button that performs a registered action. Its tooltip includes the keyboard shortcut. */
 export function ActionButton({ id, name, ...rest }: ActionButtonProps) {
-  const { action, name: usual, isAllowed, unavailable, perform } = useAction(id);
-  const shown = name ?? usual;
-  const tip = action.key === undefined ? shown : `${shown} (${formatShortcut(action.key)})`;
-  return <TooltipButton name={shown} tip={unavailable ?? tip} {...rest} {...ariaButtonProps(isAllowed, perform)} />;
+  const { action, name: defaultName, isAllowed, unavailable, perform } = useAction(id);
+  const label = name ?? defaultName;
+  const tip = action.key === undefined ? label : `${label} (${formatShortcut(action.key)})`;
+  return <TooltipButton name={label} tip={unavailable ?? tip} {...rest} {...ariaButtonProps(isAllowed, perform)} />;
 }

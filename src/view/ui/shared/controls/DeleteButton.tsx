@@ -10,16 +10,16 @@ interface DeleteButtonProps {
 
 /** A button that deletes something when it is pressed a second time. */
 export function DeleteButton({ what, onDelete }: DeleteButtonProps) {
-  const [isSure, setSure] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <Button
-      kind={isSure ? undefined : "icon"}
-      aria-label={isSure ? `Really delete ${what}` : `Delete ${what}`}
-      onClick={() => (isSure ? onDelete() : setSure(true))}
-      onBlur={() => setSure(false)}
+      kind={isConfirming ? undefined : "icon"}
+      aria-label={isConfirming ? `Really delete ${what}` : `Delete ${what}`}
+      onClick={() => (isConfirming ? onDelete() : setConfirming(true))}
+      onBlur={() => setConfirming(false)}
     >
       <Trash2 size={16} aria-hidden="true" />
-      {isSure ? "Really?" : null}
+      {isConfirming ? "Really?" : null}
     </Button>
   );
 }

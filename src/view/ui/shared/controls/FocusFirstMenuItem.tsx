@@ -2,10 +2,10 @@ import { useEffect, useRef } from "react";
 
 /** Highlights the first item of the enclosing menu if `isWanted`. Base UI does this only after a key press. */
 export function FocusFirstMenuItem({ isWanted }: { readonly isWanted: boolean }) {
-  const place = useRef<HTMLSpanElement>(null);
+  const anchor = useRef<HTMLSpanElement>(null);
   useEffect(() => {
-    const menu = place.current?.closest("[role=menu]");
+    const menu = anchor.current?.closest("[role=menu]");
     if (isWanted) menu?.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowDown", bubbles: true }));
   }, [isWanted]);
-  return <span ref={place} hidden />;
+  return <span ref={anchor} hidden />;
 }

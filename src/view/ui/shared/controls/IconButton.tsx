@@ -9,9 +9,9 @@ interface IconButtonProps extends Omit<ButtonProps, "type" | "kind" | "children"
 }
 
 /** A button with an icon in place of its name, which only screen readers read. */
-export function IconButton({ name, Icon, size = 18, ...others }: IconButtonProps) {
+export function IconButton({ name, Icon, size = 18, ...buttonProps }: IconButtonProps) {
   return (
-    <Button kind="icon" aria-label={name} {...others}>
+    <Button kind="icon" aria-label={name} {...buttonProps}>
       <Icon size={size} aria-hidden="true" />
     </Button>
   );

@@ -15,15 +15,15 @@ interface InputFieldProps
 }
 
 /** A labelled field for text, with a single line or as many lines as `rows` says. */
-export function InputField({ label, problem, rows, ref, list, onText, ...given }: InputFieldProps) {
-  const own = { className: "field-input", autoComplete: "off", ...given };
+export function InputField({ label, problem, rows, ref, list, onText, ...inputProps }: InputFieldProps) {
+  const mergedProps = { className: "field-input", autoComplete: "off", ...inputProps };
   return (
     <Field label={label} problem={problem}>
       {(control) =>
         rows === undefined ? (
-          <input {...control} {...own} ref={ref} list={list} onChange={({ target }) => onText(target.value)} />
+          <input {...control} {...mergedProps} ref={ref} list={list} onChange={({ target }) => onText(target.value)} />
         ) : (
-          <textarea {...control} {...own} rows={rows} onChange={({ target }) => onText(target.value)} />
+          <textarea {...control} {...mergedProps} rows={rows} onChange={({ target }) => onText(target.value)} />
         )
       }
     </Field>

@@ -41,14 +41,14 @@ interface LinkFieldProps {
 /** A field with a link or another text, and a button that copies it. */
 export function LinkField({ address, label = "Link", note, isMain = true, what = "link", copies }: LinkFieldProps) {
   const field = useRef<HTMLInputElement>(null);
-  const [said, setSaid] = useState<"copied" | "selected">();
+  const [feedback, setFeedback] = useState<"copied" | "selected">();
   const copy = async () => {
     try {
       await copyToClipboard(address);
-      setSaid("copied");
+      setFeedback("copied");
     } catch {
       field.current?.select();
-      setSaid("selected");
+      setFeedback("selected");
     }
   };
   const canSend = isMain && navigator.canShare?.({ url: address }) === true;
@@ -66,13 +66,13 @@ export function LinkField({ address, label = "Link", note, isMain = true, what =
               onFocus={({ target }) => target.select()}
             />
             <Button kind={isMain && !canSend ? "main" : undefined} aria-label={copies} onClick={() => void copy()}>
-              {said === "copied" ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
-              {said === "copied" ? "Copied" : "Copy"}
+              {feedback === "copied" ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
+              {feedback === "copied" ? "Copied" : "Copy"}
             </Button>
             {canSend ? <SendButton address={address} onRefused={() => void copy()} /> : null}
           </div>
           <p className="note" role="status">
-            {said === "selected"
+            {feedback === "selected"
               ? `The browser blocked copying. The ${what} is selected, so you can copy it with the keyboard.`
               : (note ??
                 `${address.length} characters. The run is stored after the “#”, which browsers do not send to a server.`)}

@@ -13,22 +13,22 @@ interface NumberFieldProps {
 
 /** A numeric field that applies valid values as the user types. */
 export function NumberField({ range, value, onValue, onConfirm }: NumberFieldProps) {
-  const shown = String(value);
-  const [text, setText] = useState(shown);
+  const valueText = String(value);
+  const [text, setText] = useState(valueText);
   const [problem, setProblem] = useState<string>();
   const isTyping = useRef(false);
   const latest = useRef(0);
 
   useEffect(() => {
     if (isTyping.current) return;
-    setText(shown);
+    setText(valueText);
     setProblem(undefined);
-  }, [shown]);
+  }, [valueText]);
 
-  const apply = async (typed: string, submit = onValue) => {
+  const apply = async (draft: string, submit = onValue) => {
     latest.current += 1;
     const requestId = latest.current;
-    const parsed = parseNumber(typed, range);
+    const parsed = parseNumber(draft, range);
     if (!parsed.ok) return setProblem(parsed.message);
     setProblem(undefined);
     if (parsed.value === value) return undefined;
@@ -47,7 +47,7 @@ export function NumberField({ range, value, onValue, onConfirm }: NumberFieldPro
   };
   const onBlur = () => {
     isTyping.current = false;
-    if (problem === undefined) setText(shown);
+    if (problem === undefined) setText(valueText);
     confirm();
   };
 

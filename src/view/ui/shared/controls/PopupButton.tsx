@@ -45,21 +45,21 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const [wasOpened, setOpened] = useState(false);
-  const [byKey, setByKey] = useState(false);
-  const [early, setEarly] = useState<string>();
+  const [viaKeyboard, setViaKeyboard] = useState(false);
+  const [earlyKey, setEarlyKey] = useState<string>();
   // A popover closes on any press outside it, before this button gets the click.
   const wasOpenAtPress = useRef(false);
   const toggle = ({ detail }: MouseEvent) => {
     // A click without a pointer comes from Enter, Space or a screen reader.
-    setByKey(detail === 0);
-    setEarly(undefined);
+    setViaKeyboard(detail === 0);
+    setEarlyKey(undefined);
     setOpened(true);
     setOpen(!(detail === 0 ? isOpen : wasOpenAtPress.current));
   };
   // While the popup is being loaded, the button still has the focus.
   const onKeyDown = (event: KeyboardEvent) => {
     if (!isOpen) return;
-    if (/^[\p{L}\d]$/u.test(event.key) && !(event.ctrlKey || event.metaKey || event.altKey)) setEarly(event.key);
+    if (/^[\p{L}\d]$/u.test(event.key) && !(event.ctrlKey || event.metaKey || event.altKey)) setEarlyKey(event.key);
     if (event.key !== "Escape") return;
     event.preventDefault();
     setOpen(false);
@@ -81,7 +81,9 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
       >
         {children}
       </Button>
-      {wasOpened ? <Popup isOpen={isOpen} byKey={byKey} early={early} anchor={button} onOpen={setOpen} /> : null}
+      {wasOpened ? (
+        <Popup isOpen={isOpen} byKey={viaKeyboard} early={earlyKey} anchor={button} onOpen={setOpen} />
+      ) : null}
     </>
   );
 }

@@ -14,23 +14,23 @@ interface RenameFormProps {
 
 /** An inline form for renaming something. */
 export function RenameForm({ name, label, className, onDone }: RenameFormProps) {
-  const [typed, setTyped] = useState(name);
+  const [draft, setDraft] = useState(name);
   return (
     <form
       className={className}
       onSubmit={(event) => {
         event.preventDefault();
-        onDone(typed.trim() === "" ? undefined : typed.trim());
+        onDone(draft.trim() === "" ? undefined : draft.trim());
       }}
     >
       <input
         className="field-input"
         aria-label={label}
-        value={typed}
+        value={draft}
         maxLength={MAX_NAME_LENGTH}
         // biome-ignore lint/a11y/noAutofocus: the user has just asked to type here
         autoFocus
-        onChange={({ target }) => setTyped(target.value)}
+        onChange={({ target }) => setDraft(target.value)}
       />
       <Button type="submit">Rename</Button>
     </form>

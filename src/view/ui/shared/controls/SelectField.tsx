@@ -16,8 +16,8 @@ interface SelectFieldProps<Value extends string> {
 export function SelectField<Value extends string>(props: SelectFieldProps<Value>) {
   const { label, value, choices, problem, row = false, onChoose, onOpen } = props;
   const options = choices.map((choice) => (typeof choice === "string" ? { value: choice, label: choice } : choice));
-  const choose = (chosen: string) => {
-    const choice = options.find((known) => known.value === chosen);
+  const choose = (chosenValue: string) => {
+    const choice = options.find((candidate) => candidate.value === chosenValue);
     if (choice !== undefined) onChoose(choice.value);
   };
   return (

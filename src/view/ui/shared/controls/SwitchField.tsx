@@ -5,7 +5,7 @@ interface SwitchFieldProps {
   readonly label: string;
   readonly note?: string;
   readonly on: boolean;
-  readonly onChange: (on: boolean) => void;
+  readonly onChange: (isOn: boolean) => void;
 }
 
 /** A switch with its label, and a note about its effect. */

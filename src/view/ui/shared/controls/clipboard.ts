@@ -12,7 +12,7 @@ export async function copyToClipboard(text: string): Promise<void> {
 /** Copies `text` in a copy event. An invisible text is selected, because some browsers copy only a selection. */
 function copyWithExecCommand(text: string): boolean {
   const selection = document.getSelection();
-  const before = selection !== null && selection.rangeCount > 0 ? selection.getRangeAt(0) : undefined;
+  const previousRange = selection !== null && selection.rangeCount > 0 ? selection.getRangeAt(0) : undefined;
   const mark = document.createElement("span");
   mark.className = "only-read";
   mark.textContent = "copy";
@@ -31,6 +31,6 @@ function copyWithExecCommand(text: string): boolean {
   removeEventListener("copy", onCopy, { capture: true });
   mark.remove();
   selection?.removeAllRanges();
-  if (before !== undefined) selection?.addRange(before);
+  if (previousRange !== undefined) selection?.addRange(previousRange);
   return isCopied;
 }

@@ -4,15 +4,15 @@ import type { KeyboardEvent } from "react";
 export function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.currentTarget.parentElement?.closest("[role=toolbar]") != null) return;
   const buttons = [...event.currentTarget.querySelectorAll<HTMLButtonElement>("button:not(:disabled)")];
-  const at = buttons.findIndex((button) => button.matches(":focus"));
+  const index = buttons.findIndex((button) => button.matches(":focus"));
   const goals: Readonly<Record<string, number>> = {
-    ArrowLeft: at - 1,
-    ArrowRight: at + 1,
+    ArrowLeft: index - 1,
+    ArrowRight: index + 1,
     Home: 0,
     End: buttons.length - 1,
   };
   const goal = goals[event.key];
-  if (goal === undefined || at < 0) return;
+  if (goal === undefined || index < 0) return;
   event.preventDefault();
   event.stopPropagation();
   buttons[(goal + buttons.length) % buttons.length]?.focus();

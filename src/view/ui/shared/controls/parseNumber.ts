@@ -20,10 +20,13 @@ type ParsedNumber = { readonly ok: true; readonly value: number } | { readonly o
 
 /** Returns the number, or an error message if it is invalid or out of range. A comma counts as a decimal point. */
 export function parseNumber(text: string, { label, min, max, unit }: NamedRange): ParsedNumber {
-  const typed = text.trim().replace(",", ".");
-  const value = typed === "" ? Number.NaN : Number(typed);
+  const normalized = text.trim().replace(",", ".");
+  const value = normalized === "" ? Number.NaN : Number(normalized);
   if (value >= min && value <= max) return { ok: true, value };
   const range = `${label} must be a number from ${min} to ${max.toLocaleString("en-US")}${unit === "" || unit === "%" ? unit : ` ${unit}`}.`;
   if (Number.isNaN(value)) return { ok: false, message: range };
-  return { ok: false, message: value < min ? `${typed} is too small. ${range}` : `${typed} is too large. ${range}` };
+  return {
+    ok: false,
+    message: value < min ? `${normalized} is too small. ${range}` : `${normalized} is too large. ${range}`,
+  };
 }

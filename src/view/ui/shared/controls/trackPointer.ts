@@ -9,17 +9,17 @@ interface PointerHandlers {
 /** Returns handlers that report the position of a pointer dragged over a chart, in the chart's own coordinates. */
 export function trackPointer(
   size: { readonly width: number; readonly height: number },
-  follow: (at: Point) => void,
+  follow: (point: Point) => void,
 ): PointerHandlers {
-  const tell = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
+  const report = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
     const { left, top, width, height } = currentTarget.getBoundingClientRect();
     follow({ x: ((clientX - left) / width) * size.width, y: ((clientY - top) / height) * size.height });
   };
   return {
     onPointerDown: (event) => {
       event.currentTarget.setPointerCapture(event.pointerId);
-      tell(event);
+      report(event);
     },
-    onPointerMove: (event) => (event.buttons === 1 ? tell(event) : undefined),
+    onPointerMove: (event) => (event.buttons === 1 ? report(event) : undefined),
   };
 }

@@ -13,15 +13,15 @@ function measureOverflow(row: HTMLElement): number {
 /** Observes size changes of a row and its children, and added or removed children. Returns a cleanup function. */
 export function observeRow(row: HTMLElement, onResize: () => void, onChildrenChange?: () => void): () => void {
   const sizes = new ResizeObserver(onResize);
-  const watchAll = () => {
+  const observeAll = () => {
     for (const element of [row, ...row.children]) sizes.observe(element);
   };
   const parts = new MutationObserver(() => {
-    watchAll();
+    observeAll();
     onChildrenChange?.();
   });
   parts.observe(row, { childList: true });
-  watchAll();
+  observeAll();
   return () => {
     sizes.disconnect();
     parts.disconnect();
@@ -48,14 +48,16 @@ export function useCollapseLevel(
 ): number {
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   // For each active level, the width needed to undo it, or 0 if that has not been measured.
-  const [needs, setNeeds] = useState<readonly number[]>(() => Array.from({ length: isPhone ? maxLevel : 0 }, () => 0));
+  const [neededWidths, setNeededWidths] = useState<readonly number[]>(() =>
+    Array.from({ length: isPhone ? maxLevel : 0 }, () => 0),
+  );
   // The fallback font is wider than the page's own, which may arrive later.
   const fontStatus = useSyncExternalStore(onFontStatusChange, () => document.fonts?.status);
   const conditions = [content, fontStatus, isPhone, useMediaQuery(SHORT_VIEWPORT)].join();
   const [measured, setMeasured] = useState(conditions);
   if (conditions !== measured) {
     setMeasured(conditions);
-    setNeeds(needs.slice(0, maxLevel).map(() => 0));
+    setNeededWidths(neededWidths.slice(0, maxLevel).map(() => 0));
   }
   useLayoutEffect(() => {
     const { current: element } = row;
@@ -65,11 +67,12 @@ export function useCollapseLevel(
       // A row that is hidden has no width.
       if (width === 0) return;
       const excess = measureOverflow(element);
-      if (excess > 0 && needs.length < maxLevel) setNeeds([...needs, width + excess]);
-      else if (excess <= 0 && width >= (needs.at(-1) ?? Number.POSITIVE_INFINITY)) setNeeds(needs.slice(0, -1));
+      if (excess > 0 && neededWidths.length < maxLevel) setNeededWidths([...neededWidths, width + excess]);
+      else if (excess <= 0 && width >= (neededWidths.at(-1) ?? Number.POSITIVE_INFINITY))
+        setNeededWidths(neededWidths.slice(0, -1));
     };
     measure();
     return observeRow(element, measure);
-  }, [row, maxLevel, needs]);
-  return needs.length;
+  }, [row, maxLevel, neededWidths]);
+  return neededWidths.length;
 }

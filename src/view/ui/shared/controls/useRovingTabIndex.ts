@@ -4,17 +4,17 @@ function getEnabledButtons(bar: HTMLElement): readonly HTMLButtonElement[] {
   return [...bar.querySelectorAll("button")].filter((button) => !button.disabled);
 }
 
-/** Lets the Tab key reach one button of a toolbar: `wanted`, or else the last one that had the focus, or the first. */
-function setTabStop(bar: HTMLElement, wanted?: Element | null): void {
+/** Lets the Tab key reach one button of a toolbar: `preferred`, or else the last one that had the focus, or the first. */
+function setTabStop(bar: HTMLElement, preferred?: Element | null): void {
   const buttons = getEnabledButtons(bar);
-  const chosen =
-    buttons.find((button) => button === wanted) ??
+  const tabStop =
+    buttons.find((button) => button === preferred) ??
     buttons.find((button) => button.dataset.stop !== undefined) ??
     buttons[0];
   for (const button of buttons) {
-    const stop = button === chosen ? 0 : -1;
+    const stop = button === tabStop ? 0 : -1;
     if (button.tabIndex !== stop) button.tabIndex = stop;
-    if (button === chosen) button.dataset.stop = "";
+    if (button === tabStop) button.dataset.stop = "";
     else delete button.dataset.stop;
   }
 }

@@ -13,8 +13,8 @@ import { useServices, useView } from "./appContext.ts";
 
 /** Looks in the dataset first, and then in the user's own writes. */
 function findItemName({ config, receipts }: ViewState, id: string): string | undefined {
-  const known = config === undefined ? undefined : itemNames(config.workload.dataset).get(id);
-  if (known !== undefined) return known;
+  const name = config === undefined ? undefined : itemNames(config.workload.dataset).get(id);
+  if (name !== undefined) return name;
   return receipts.map(({ operation }) => (operation.id === id ? getWrittenName(operation) : undefined)).find(Boolean);
 }
 

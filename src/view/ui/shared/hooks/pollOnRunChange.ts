@@ -38,8 +38,8 @@ function hasJumped(from: Position, state: ViewState): boolean {
 /** Queries now and after each change, with at most one query in flight. Returns a function that stops polling. */
 export function pollOnRunChange<Answer>({ store }: Pick<AppServices, "store">, poll: PollOptions<Answer>): () => void {
   const { interval, ask, onAnswer, onProblem, onOutdated } = poll;
-  let isAsking = false;
-  let isOver = false;
+  let isQuerying = false;
+  let isCancelled = false;
   let isOutdated = false;
   let answeredAt: Position | undefined;
 
@@ -51,37 +51,37 @@ export function pollOnRunChange<Answer>({ store }: Pick<AppServices, "store">, p
 
   /** Only a new answer ends an outdated state, even if playback has resumed in the meantime. */
   const followJump = (wasOutdated: boolean): void => {
-    if (onOutdated === undefined || isOver) return;
+    if (onOutdated === undefined || isCancelled) return;
     const state = store.getState();
     const from = state.failure === undefined ? answeredAt : undefined;
     setOutdated(from !== undefined && ((wasOutdated && state.playing) || hasJumped(from, state)));
-    if (isOutdated) void look();
+    if (isOutdated) void pollOnce();
   };
 
-  const look = async (): Promise<void> => {
+  const pollOnce = async (): Promise<void> => {
     const position = getPosition(store.getState());
-    if (isAsking || deepEqual(position, answeredAt)) return;
-    const asked = ask();
-    if (asked === undefined) return;
-    isAsking = true;
+    if (isQuerying || deepEqual(position, answeredAt)) return;
+    const request = ask();
+    if (request === undefined) return;
+    isQuerying = true;
     try {
-      const answer = await asked;
+      const answer = await request;
       answeredAt = position;
-      if (!isOver) onAnswer(answer);
+      if (!isCancelled) onAnswer(answer);
     } catch (error) {
       answeredAt = undefined;
-      if (!isOver) onProblem(error);
+      if (!isCancelled) onProblem(error);
     } finally {
-      isAsking = false;
+      isQuerying = false;
     }
     followJump(false);
   };
 
-  void look();
-  const timer = setInterval(() => void look(), interval);
+  void pollOnce();
+  const timer = setInterval(() => void pollOnce(), interval);
   const unsubscribe = store.subscribe(() => followJump(isOutdated));
   return () => {
-    isOver = true;
+    isCancelled = true;
     clearInterval(timer);
     unsubscribe();
     setOutdated(false);

@@ -7,14 +7,14 @@ import { useServices, useView } from "./appContext.ts";
 /** Returns the replica that would answer this client's search now under the read policy, and why. */
 export function useAnsweringReplica(client: ClientId | undefined): ReadPrediction | undefined {
   const { frames } = useServices();
-  const answerNow = useMemo(() => {
-    let known: ReadPrediction | undefined;
+  const predictAnswer = useMemo(() => {
+    let previous: ReadPrediction | undefined;
     return () => {
       const { latest } = frames;
       const answer = latest === undefined || client === undefined ? undefined : predictRead(latest, client);
-      known = keepIfEqual(known, answer);
-      return known;
+      previous = keepIfEqual(previous, answer);
+      return previous;
     };
   }, [frames, client]);
-  return useView(answerNow);
+  return useView(predictAnswer);
 }

@@ -17,14 +17,14 @@ export function useMatchingPreset(): Preset | undefined {
     cluster !== undefined && (hasController(cluster) || !hasLeader(cluster) || cluster.rules.checkQuorum);
   useEffect(() => {
     if (!mayMatch) return undefined;
-    let isWanted = true;
+    let isMounted = true;
     // Loading is retried, so it fails only when the result is no longer wanted.
-    retryWithBackoff(presetConfig.load, { isWanted: () => isWanted }).then(
-      (module) => isWanted && setLoaded(module),
+    retryWithBackoff(presetConfig.load, { isWanted: () => isMounted }).then(
+      (module) => isMounted && setLoaded(module),
       () => undefined,
     );
     return () => {
-      isWanted = false;
+      isMounted = false;
     };
   }, [mayMatch]);
   return useMemo(() => (mayMatch ? loaded?.findMatchingPreset({ cluster }) : undefined), [mayMatch, loaded, cluster]);

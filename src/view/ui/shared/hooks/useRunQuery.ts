@@ -45,9 +45,10 @@ export function useRunQuery<Answer>(
         interval: intervalMs,
         ask: () => query(services.session),
         onAnswer: (answer) =>
-          setLatest((known) => {
-            const isSame = known?.runId === runId && known.query === query && deepEqual(known.result, { answer });
-            return isSame ? known : { runId, query, result: { answer } };
+          setLatest((previous) => {
+            const isSame =
+              previous?.runId === runId && previous.query === query && deepEqual(previous.result, { answer });
+            return isSame ? previous : { runId, query, result: { answer } };
           }),
         onProblem: (error) => setLatest({ runId, query, result: { problem: errorMessage(error) } }),
         onOutdated: reportOutdated,

@@ -25,40 +25,41 @@ interface ClusterContext extends Pick<ViewState, "replicas" | "cuts"> {
 /** Another replica whose results are correct, preferably the leader, or undefined if there is none. */
 function findCorrectReplica(
   comparison: SearchComparison,
-  shown: ReplicaId | undefined,
+  shownId: ReplicaId | undefined,
   replicas: ClusterContext["replicas"],
 ): ReplicaId | undefined {
   const leader = currentLeader(replicas)?.replicaId;
-  const awake = new Set(replicas.filter(isResponsive).map(({ replicaId }) => replicaId));
-  const others = comparison.answers.filter(
-    ({ alive, replicaId }) => alive && awake.has(replicaId) && replicaId !== shown,
+  const responsiveIds = new Set(replicas.filter(isResponsive).map(({ replicaId }) => replicaId));
+  const otherAnswers = comparison.answers.filter(
+    ({ alive, replicaId }) => alive && responsiveIds.has(replicaId) && replicaId !== shownId,
   );
-  return others
-    .toSorted((one, other) => Number(other.replicaId === leader) - Number(one.replicaId === leader))
+  return otherAnswers
+    .toSorted((a, b) => Number(b.replicaId === leader) - Number(a.replicaId === leader))
     .find((answer) => !markResults(comparison, answer).isWrong)?.replicaId;
 }
 
 /** The replica that serves a client, its results and lag, and a replica that would do better. */
 export function derivePreview(
-  { clientId = toClientId(1), replicaId: chosen }: Pick<SearchState, "clientId" | "replicaId">,
+  { clientId = toClientId(1), replicaId: chosenId }: Pick<SearchState, "clientId" | "replicaId">,
   comparison: SearchComparison,
   facts: ClusterContext,
 ): PreviewContext {
   const { policy } = facts;
-  const replicaId = chosen ?? policy?.replicaId;
-  const isReplicaChosen = chosen !== undefined;
-  const local = comparison.answers.find((one) => one.replicaId === replicaId);
+  const replicaId = chosenId ?? policy?.replicaId;
+  const isReplicaChosen = chosenId !== undefined;
+  const local = comparison.answers.find((candidate) => candidate.replicaId === replicaId);
   // A chosen replica answers from its own data, whatever the read policy or the read quorum would add.
-  const own = replicaId === undefined || isReplicaChosen ? local : getAnswerViaReplica(comparison, facts, replicaId);
-  const waits = !isReplicaChosen && own?.alive === true && policy?.waits === "yes";
-  const answer = own?.alive === true && !waits ? markResults(comparison, own) : undefined;
+  const shownAnswer =
+    replicaId === undefined || isReplicaChosen ? local : getAnswerViaReplica(comparison, facts, replicaId);
+  const mustWait = !isReplicaChosen && shownAnswer?.alive === true && policy?.waits === "yes";
+  const answer = shownAnswer?.alive === true && !mustWait ? markResults(comparison, shownAnswer) : undefined;
   const { cluster } = facts.config;
   return {
     mergedCount: isReplicaChosen || hasLeader(cluster) || cluster.readQuorum === 1 ? undefined : cluster.readQuorum,
     clientId,
     replicaId,
     isReplicaChosen,
-    waits,
+    waits: mustWait,
     answer,
     behind: local?.behind,
     better: answer?.isWrong === false ? undefined : findCorrectReplica(comparison, replicaId, facts.replicas),
@@ -74,7 +75,7 @@ export function canPreviewClient({ clients, sharded }: ViewState): boolean {
 export function useSearchPreview(isShown: (state: ViewState) => boolean = isPreviewShown): PreviewContext | undefined {
   const comparison = useView((state) => (isShown(state) ? state.comparison : undefined));
   const clientId = useView(selectSearchingClient);
-  const chosen = useView(({ search }) => search.replicaId);
+  const chosenId = useView(({ search }) => search.replicaId);
   const hasClient = useView(canPreviewClient);
   const config = useView((state) => state.config);
   const replicas = useView((state) => state.replicas);
@@ -85,7 +86,7 @@ export function useSearchPreview(isShown: (state: ViewState) => boolean = isPrev
     const members = comparison.answers.map(({ replicaId }) => replicaId);
     const first = comparison.answers.find(({ alive }) => alive)?.replicaId ?? members[0];
     // The chosen replica may have left the cluster.
-    const replicaId = members.find((id) => id === chosen) ?? (hasClient ? undefined : first);
+    const replicaId = members.find((id) => id === chosenId) ?? (hasClient ? undefined : first);
     return derivePreview({ clientId, replicaId }, comparison, { config, replicas, cuts, policy });
-  }, [clientId, chosen, hasClient, comparison, config, replicas, cuts, policy]);
+  }, [clientId, chosenId, hasClient, comparison, config, replicas, cuts, policy]);
 }

@@ -10,11 +10,11 @@ export function recordEarlyInput(key: string): void {
   root.dataset.pressed = /^[a-z]$/.test(pressed) && /^\d$/.test(key) ? pressed + key : key;
 }
 
-/** Returns and clears the buffered input if `isMine` accepts it. Otherwise leaves it for another handler. */
-export function takeEarlyInput(isMine: (pressed: string) => boolean): string | undefined {
+/** Returns and clears the buffered input if `accepts` accepts it. Otherwise leaves it for another handler. */
+export function takeEarlyInput(accepts: (input: string) => boolean): string | undefined {
   const root = document.documentElement;
   const { pressed } = root.dataset;
-  if (pressed === undefined || !isMine(pressed)) return undefined;
+  if (pressed === undefined || !accepts(pressed)) return undefined;
   delete root.dataset.pressed;
   return pressed;
 }

@@ -31,19 +31,19 @@ const groups: readonly (readonly [WriteTopology, string])[] = [
   ["log", "A shared log"],
 ];
 
-const WHO_WRITES: Readonly<Record<ClusterKind, WriteTopology>> = { led: "leader", leaderless: "anybody" };
+const TOPOLOGY_BY_KIND: Readonly<Record<ClusterKind, WriteTopology>> = { led: "leader", leaderless: "anybody" };
 
 function describeSettings(cluster: ClusterConfig): string {
   const { mode, replicaCount, readQuorum } = cluster;
   const policy = effectiveReadPolicy(cluster);
   const reads = policy === "quorum" ? `quorum, R = ${readQuorum}` : READ_POLICY_LABELS[policy];
-  const copies = plural(replicaCount, "replica");
+  const replicasText = plural(replicaCount, "replica");
   const region = usesRegionalQuorums(cluster) ? " Only replicas in the local region count." : "";
-  const needed = replicasToAcknowledge(cluster);
-  const least = minimumInSync(cluster);
+  const quorumSize = replicasToAcknowledge(cluster);
+  const minInSync = minimumInSync(cluster);
   const waits = hasController(cluster)
-    ? `the in-sync set: ${needed} of ${copies}${least < needed ? `, or as few as ${least} after failures` : ""}`
-    : `${needed} of ${copies}`;
+    ? `the in-sync set: ${quorumSize} of ${replicasText}${minInSync < quorumSize ? `, or as few as ${minInSync} after failures` : ""}`
+    : `${quorumSize} of ${replicasText}`;
   return `In ${mode} mode, a write waits for ${waits}. Read policy: ${reads}.${region}`;
 }
 
@@ -60,13 +60,13 @@ function formatSetting({ kind, text }: EquivalentSetting): string {
   return kind === "none" && !text.startsWith("No equivalent") ? `No equivalent. ${text}` : text;
 }
 
-function plainText(settings: string, all: readonly DatabaseSettings[], preset: Preset | undefined): string {
-  const parts = all.map((lines) => {
+function plainText(settings: string, databases: readonly DatabaseSettings[], preset: Preset | undefined): string {
+  const parts = databases.map((lines) => {
     const { name, version, traps } = lines.database;
     // Each note has its own line, so that a setting can be copied without it.
     const rows = lines.rows.flatMap(([row, line]) => [`${row}: ${formatSetting(line)}`, line.note]);
-    const careful = traps.map((trap) => `Caution: ${trap}`);
-    return [`${name} (${version})`, ...rows.filter((text) => text !== ""), ...careful].join("\n");
+    const cautions = traps.map((pitfall) => `Caution: ${pitfall}`);
+    return [`${name} (${version})`, ...rows.filter((text) => text !== ""), ...cautions].join("\n");
   });
   const limits = preset === undefined ? [] : [[describePreset(preset), ...preset.differences].join("\n- ")];
   return [settings, ...limits, ...parts].join("\n\n");
@@ -76,9 +76,9 @@ function plainText(settings: string, all: readonly DatabaseSettings[], preset: P
 function SettingCode({ text }: { readonly text: string }) {
   return (
     <code className="small mono">
-      {text.split(/ (?=--)/).map((part, at) => (
+      {text.split(/ (?=--)/).map((part, index) => (
         <Fragment key={part}>
-          {at === 0 ? "" : " "}
+          {index === 0 ? "" : " "}
           <span className={part.startsWith("--") ? "unbroken" : undefined}>{part}</span>
         </Fragment>
       ))}
@@ -108,8 +108,8 @@ function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
       <div className="line">
         <TriangleAlert className="sign quiet" size={16} aria-hidden="true" />
         <ul className="points" aria-label="Caution">
-          {traps.map((trap) => (
-            <li key={trap}>{trap}</li>
+          {traps.map((pitfall) => (
+            <li key={pitfall}>{pitfall}</li>
           ))}
         </ul>
       </div>
@@ -134,17 +134,17 @@ function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
 
 function CopyAll({ text }: { readonly text: string }) {
   // The text that was copied last. After a change of the settings, the text to copy differs from it.
-  const [copied, setCopied] = useState<string>();
+  const [copiedText, setCopiedText] = useState<string>();
   const [isRefused, setRefused] = useState(false);
   const copy = () =>
     copyToClipboard(text).then(
       () => {
-        setCopied(text);
+        setCopiedText(text);
         setRefused(false);
       },
       () => setRefused(true),
     );
-  const isCopied = copied === text;
+  const isCopied = copiedText === text;
   return (
     <div className="buttons">
       <Button onClick={() => void copy()}>
@@ -165,11 +165,11 @@ export default function DatabasesDialog() {
   const { cluster } = config;
   const preset = findMatchingPreset(config);
   const translate = (database: Database) => ({ database, rows: listSettings(database, config) });
-  const all = DATABASES.map(translate);
+  const databases = DATABASES.map(translate);
   const settings = describeSettings(cluster);
   return (
     <DialogFrame title="Equivalent database settings" description={settings} wide>
-      <CopyAll text={plainText(settings, all, preset)} />
+      <CopyAll text={plainText(settings, databases, preset)} />
       {preset === undefined ? null : (
         <section className="rows gap-3 one-column" aria-label="This cluster">
           <h3 className="large">This cluster</h3>
@@ -194,18 +194,18 @@ export default function DatabasesDialog() {
           and Patroni wait for that consent.
         </p>
       ) : null}
-      {groups.map(([whoWrites, title]) => (
-        <section key={whoWrites} className="rows gap-3 one-column" aria-label={title}>
+      {groups.map(([topology, title]) => (
+        <section key={topology} className="rows gap-3 one-column" aria-label={title}>
           <h3 className="large">
             {title}
-            {whoWrites === WHO_WRITES[kindOfCluster(cluster)] ? " (like this cluster)" : ""}
+            {topology === TOPOLOGY_BY_KIND[kindOfCluster(cluster)] ? " (like this cluster)" : ""}
           </h3>
-          {all
-            .filter(({ database }) => database.whoWrites === whoWrites && database !== preset?.database)
+          {databases
+            .filter(({ database }) => database.whoWrites === topology && database !== preset?.database)
             .map((lines) => (
               <DatabaseEntry key={lines.database.name} lines={lines} />
             ))}
-          {whoWrites === "leader" && replicasToAcknowledge(cluster) > 1 && !usesRegionalQuorums(cluster) ? (
+          {topology === "leader" && replicasToAcknowledge(cluster) > 1 && !usesRegionalQuorums(cluster) ? (
             <p className="note">Some databases do not count the leader, so their number is one lower.</p>
           ) : null}
         </section>

@@ -46,8 +46,8 @@ function Grid({ caption, grid }: { readonly caption: string; readonly grid: Guar
                 <th className="plain" scope="row">
                   {promise} <span className="faint block">{GUARANTEE_TITLES[name]}</span>
                 </th>
-                {promised.map((is, at) => (
-                  <Cell key={grid.columns[at]} is={is} />
+                {promised.map((isGuaranteed, index) => (
+                  <Cell key={grid.columns[index]} is={isGuaranteed} />
                 ))}
               </tr>
             ))}
@@ -62,11 +62,11 @@ function Grid({ caption, grid }: { readonly caption: string; readonly grid: Guar
 const ruleNames: Readonly<Record<string, string>> = RAFT_RULE_LABELS;
 
 /** The displayed name of a rule; names of faults are already readable. */
-function getDisplayName(what: string): string {
-  return ruleNames[what] ?? what;
+function getDisplayName(name: string): string {
+  return ruleNames[name] ?? name;
 }
 
-function Withdrawals({ heading, list }: { readonly heading: string; readonly list: readonly VoidedGuarantees[] }) {
+function VoidedList({ heading, list }: { readonly heading: string; readonly list: readonly VoidedGuarantees[] }) {
   return (
     <section>
       <h3 className="medium bold">{heading}</h3>
@@ -100,8 +100,8 @@ export function GuaranteeTable() {
       <Grid caption="By read policy, in quorum mode" grid={{ ...reads, note: LEADER_QUORUM_NOTE }} />
       <Grid caption="Leaderless, W = 2 of 3" grid={leaderless} />
       <Grid caption="Leaderless with local quorums, W = 2 of 3" grid={regional} />
-      <Withdrawals heading="Guarantees lost when a safety rule is off" list={rules} />
-      <Withdrawals heading="Guarantees lost after a fault" list={faults} />
+      <VoidedList heading="Guarantees lost when a safety rule is off" list={rules} />
+      <VoidedList heading="Guarantees lost after a fault" list={faults} />
       {controllerGrid}
     </div>
   );

@@ -27,13 +27,13 @@ function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps)
   const { refusing } = useView(selectClusterKindText);
   const [pause, setPause] = useState(2_000);
   const { paused, slowFactor, refusesWrites } = conditions;
-  const give = (command: Command) => submitFormCommand(services, command);
+  const submit = (command: Command) => submitFormCommand(services, command);
   return (
     <section className="part rows" aria-label="Process">
       <NumberField
         range={{ label: "Slowdown", unit: "×", ...LIMITS.slowFactor }}
         value={slowFactor}
-        onValue={(factor) => give({ kind: "slow", replicaId, factor })}
+        onValue={(factor) => submit({ kind: "slow", replicaId, factor })}
       />
       <NumberField range={{ label: "Pause duration", ...inMillis(LIMITS.pause) }} value={pause} onValue={setPause} />
       <div className="buttons">
@@ -55,7 +55,7 @@ function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps)
         label={refusing.state}
         note={`It still ${refusing.stillDoes}, so it looks healthy.`}
         on={refusesWrites}
-        onChange={(on) => void dispatchCommand(services, { kind: on ? "refuseWrites" : "acceptWrites", replicaId })}
+        onChange={(isOn) => void dispatchCommand(services, { kind: isOn ? "refuseWrites" : "acceptWrites", replicaId })}
       />
     </section>
   );
@@ -71,7 +71,9 @@ function ClockFaults({ replica: { replicaId, conditions } }: PartProps) {
       <NumberField
         range={{ label: "Clock offset (negative is behind)", unit: "ms", min: -farthest, max: farthest }}
         value={toMillis(offset)}
-        onValue={(ahead) => submitFormCommand(services, { kind: "clock", replicaId, offset: millis(ahead), drift })}
+        onValue={(offsetMs) =>
+          submitFormCommand(services, { kind: "clock", replicaId, offset: millis(offsetMs), drift })
+        }
       />
       <NumberField
         range={{ label: "Clock drift (negative is slow)", unit: "%", min: min * 100, max: max * 100 }}
@@ -84,8 +86,8 @@ function ClockFaults({ replica: { replicaId, conditions } }: PartProps) {
 
 function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
   const services = useServices();
-  const [late, setLate] = useState(DEFAULT_LYING_SYNC_MS);
-  const give = (syncTime: number, lies: boolean) =>
+  const [lyingSyncMs, setLyingSyncMs] = useState(DEFAULT_LYING_SYNC_MS);
+  const submit = (syncTime: number, lies: boolean) =>
     submitFormCommand(services, { kind: "disk", replicaId, syncTime: millis(syncTime), lies });
   return (
     <section className="part rows" aria-label="Disk">
@@ -93,24 +95,24 @@ function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
         <NumberField
           // The minimum is 1, because a lying disk treats 0 as "use the default".
           range={{ label: "Actual sync delay", ...inMillis(LIMITS.syncTime), min: 1 }}
-          value={late}
+          value={lyingSyncMs}
           onValue={(time) => {
-            setLate(time);
-            return give(time, true);
+            setLyingSyncMs(time);
+            return submit(time, true);
           }}
         />
       ) : (
         <NumberField
           range={{ label: "Extra sync time", ...inMillis(LIMITS.syncTime) }}
           value={toMillis(conditions.extraDiskSync)}
-          onValue={(time) => give(time, false)}
+          onValue={(time) => submit(time, false)}
         />
       )}
       <SwitchField
         label="Unsafe sync"
         note="The disk confirms a sync before writing the data, so a crash can lose it."
         on={disk.lies}
-        onChange={(on) => void give(on ? late : 0, on)}
+        onChange={(isOn) => void submit(isOn ? lyingSyncMs : 0, isOn)}
       />
     </section>
   );

@@ -66,18 +66,18 @@ export function RandomFaultsDialog() {
     label: capitalize(describeRandomFault({ fault: createFault(value, isSharded), byZone }, isSharded)),
   }));
   const [problem, setProblem] = useState<string>();
-  const give = async (next: RandomFaultPlan | undefined) => {
-    const wrong = await submitFormCommand(services, { kind: "setGameDay", plan: next });
-    setProblem(wrong);
-    if (wrong === undefined) close();
+  const submit = async (next: RandomFaultPlan | undefined) => {
+    const submitProblem = await submitFormCommand(services, { kind: "setGameDay", plan: next });
+    setProblem(submitProblem);
+    if (submitProblem === undefined) close();
   };
-  const change = (part: Partial<RandomFaultPlan>) => setDraft((before) => ({ ...before, ...part }));
+  const change = (part: Partial<RandomFaultPlan>) => setDraft((previous) => ({ ...previous, ...part }));
   return (
     <DialogFrame
       title="Random faults"
       description={`A fault hits a random running ${target} at regular intervals of simulated time, starting now. The same seed picks the same ${target}s.`}
     >
-      <ActivePlan isSharded={isSharded} onEnd={() => void give(undefined)} />
+      <ActivePlan isSharded={isSharded} onEnd={() => void submit(undefined)} />
       <SelectField
         label="Fault"
         value={plan.fault.kind}
@@ -89,23 +89,23 @@ export function RandomFaultsDialog() {
           label="Target"
           value={target}
           choices={TARGETS}
-          onChoose={(chosen) => change({ byZone: chosen === "zone" || undefined })}
+          onChoose={(scope) => change({ byZone: scope === "zone" || undefined })}
         />
       ) : null}
       <NumberField
         range={{ label: "Every", ...inSeconds(LIMITS.gameDayEvery) }}
         value={toSeconds(plan.every)}
-        onValue={(every) => change({ every: seconds(every) })}
+        onValue={(interval) => change({ every: seconds(interval) })}
       />
       <NumberField
         range={{ label: "Duration", ...inSeconds(LIMITS.gameDayLasts) }}
         value={toSeconds(plan.lasts)}
-        onValue={(lasts) => change({ lasts: seconds(lasts) })}
+        onValue={(duration) => change({ lasts: seconds(duration) })}
       />
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
       <div className="line wrap last">
         <Button onClick={close}>Cancel</Button>
-        <Button kind="main" onClick={() => void give(plan)}>
+        <Button kind="main" onClick={() => void submit(plan)}>
           {activePlan === undefined ? "Start" : "Restart"}
         </Button>
       </div>

@@ -27,18 +27,18 @@ import { GuaranteeTable } from "./GuaranteeTable.tsx";
 
 type VerdictStatus = "broken" | "promised" | "happened" | "notPromised";
 
-function getStatus({ brokenPromise, promised, count: times }: Verdict): VerdictStatus {
+function getStatus({ brokenPromise, promised, count }: Verdict): VerdictStatus {
   if (brokenPromise) return "broken";
-  if (times > 0) return "happened";
+  if (count > 0) return "happened";
   return promised ? "promised" : "notPromised";
 }
 
-function describeStatus(verdict: Verdict, standing: VerdictStatus): string {
-  switch (standing) {
+function describeStatus(verdict: Verdict, status: VerdictStatus): string {
+  switch (status) {
     case "broken":
-      return `Guaranteed, but violated${times(verdict)}`;
+      return `Guaranteed, but violated${formatTimes(verdict)}`;
     case "happened":
-      return `Failed${times(verdict)} while not guaranteed`;
+      return `Failed${formatTimes(verdict)} while not guaranteed`;
     case "promised":
       return "Guaranteed, and has held so far";
     case "notPromised":
@@ -46,8 +46,8 @@ function describeStatus(verdict: Verdict, standing: VerdictStatus): string {
   }
 }
 
-function times({ count: broken }: Verdict): string {
-  return broken > 1 ? ` ${formatCount(broken)} times` : "";
+function formatTimes({ count }: Verdict): string {
+  return count > 1 ? ` ${formatCount(count)} times` : "";
 }
 
 const STATUS_ICONS = { broken: X, happened: X, promised: Check, notPromised: Minus } as const;
@@ -62,25 +62,25 @@ interface VerdictRowProps {
 }
 
 function VerdictRow({ verdict, doomed, stale, onShow }: VerdictRowProps) {
-  const standing = getStatus(verdict);
+  const status = getStatus(verdict);
   const { at, message, name } = verdict;
-  const missed = describeStaleAnswers(verdict, stale);
-  const Sign = STATUS_ICONS[standing];
-  const colour = standing === "broken" ? "lost" : "";
+  const staleText = describeStaleAnswers(verdict, stale);
+  const Icon = STATUS_ICONS[status];
+  const colour = status === "broken" ? "lost" : "";
   return (
     <li className="line tops">
-      <Sign className={`sign faint ${colour}`} size={16} aria-hidden="true" />
+      <Icon className={`sign faint ${colour}`} size={16} aria-hidden="true" />
       <div className="grow narrow">
         <p>
           <strong>{GUARANTEE_TITLES[name]}:</strong> <span>{describeGuarantee(name).promise}</span>
         </p>
-        <p className={`note ${colour}`}>{describeStatus(verdict, standing)}</p>
+        <p className={`note ${colour}`}>{describeStatus(verdict, status)}</p>
         {at === undefined ? null : (
           <p className={colour}>
             First at {formatClock(at)}: {message}
           </p>
         )}
-        {missed === undefined ? null : <p className={colour}>{missed}</p>}
+        {staleText === undefined ? null : <p className={colour}>{staleText}</p>}
         {name === "AcknowledgedWritesKept" && doomed > 0 ? (
           <p className={colour}>
             {formatCount(doomed)} {at === undefined ? (doomed === 1 ? "write" : "writes") : "of them"} will be lost: the
@@ -105,9 +105,9 @@ function VerdictList() {
   const services = useServices();
   const close = useCloseDialog();
   const verdicts = useView((state) => state.verdicts);
-  const doomed = useView((state) => state.doomedWrites);
+  const doomedCount = useView((state) => state.doomedWrites);
   const stale = useView((state) => state.customers?.stale ?? 0);
-  const show = (verdict: Verdict) => {
+  const rewindToViolation = (verdict: Verdict) => {
     close();
     void showViolation(services, verdict);
   };
@@ -116,7 +116,13 @@ function VerdictList() {
       {[...verdicts]
         .sort((a, b) => rankOf(a) - rankOf(b))
         .map((verdict) => (
-          <VerdictRow key={verdict.name} verdict={verdict} doomed={doomed} stale={stale} onShow={() => show(verdict)} />
+          <VerdictRow
+            key={verdict.name}
+            verdict={verdict}
+            doomed={doomedCount}
+            stale={stale}
+            onShow={() => rewindToViolation(verdict)}
+          />
         ))}
     </ul>
   );

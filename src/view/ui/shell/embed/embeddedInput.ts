@@ -35,21 +35,21 @@ export function installEmbeddedInput(services: AppServices): () => void {
   const onKey = (event: KeyboardEvent) => {
     if (!isClicked || event.defaultPrevented || event.repeat) return;
     if (services.store.getState().dialog !== undefined) return;
-    const { target: focused } = event;
-    if (focused instanceof Element && focused.closest(KEY_CONSUMER_SELECTOR) !== null) return;
+    const { target: focusedElement } = event;
+    if (focusedElement instanceof Element && focusedElement.closest(KEY_CONSUMER_SELECTOR) !== null) return;
     const key = toShortcutKey(event);
     if (key === "Space" && isOnControl(event)) return;
-    const action = ALLOWED_ACTIONS.find((known) => known.key === key);
+    const action = ALLOWED_ACTIONS.find((candidate) => candidate.key === key);
     if (action === undefined) return;
     event.preventDefault();
     void performAction(action, services);
   };
-  const ending = new AbortController();
-  const { signal } = ending;
+  const lifetime = new AbortController();
+  const { signal } = lifetime;
   window.addEventListener("pointerdown", onPointer, { capture: true, signal });
   window.addEventListener("blur", onBlur, { signal });
   window.addEventListener("wheel", onWheel, { capture: true, passive: true, signal });
   window.addEventListener("keydown", onKeyDown, { capture: true, signal });
   window.addEventListener("keydown", onKey, { signal });
-  return () => ending.abort();
+  return () => lifetime.abort();
 }

@@ -12,8 +12,8 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Formats the seed, time, replica and stack trace for a bug report. */
 function formatFailureDetails({ replicaId, at, seed, message, trace }: Failure): string {
-  const who = replicaId === undefined ? "the event loop" : shownName(replicaId);
-  return [`Replicascope: ${who} failed at virtual ${formatClock(at)}, seed ${seed}`, message, ...trace].join("\n");
+  const subject = replicaId === undefined ? "the event loop" : shownName(replicaId);
+  return [`Replicascope: ${subject} failed at virtual ${formatClock(at)}, seed ${seed}`, message, ...trace].join("\n");
 }
 
 function CopyButton({ failure }: { readonly failure: Failure }) {
@@ -33,12 +33,12 @@ export function FailureBanner() {
   const services = useServices();
   const failure = useView((state) => state.failure);
   if (failure === undefined) return null;
-  const who = failure.replicaId === undefined ? "The event loop" : `Replica ${shownName(failure.replicaId)}`;
+  const subject = failure.replicaId === undefined ? "The event loop" : `Replica ${shownName(failure.replicaId)}`;
   return (
     <section className="failure rows raised round pad-y-3 pad-x-4" role="alert" aria-labelledby="failure-title">
       <h2 className="large" id="failure-title">
-        <OctagonAlert size={18} aria-hidden="true" /> {who} failed at simulated time {formatClock(failure.at)}. The run
-        has stopped.
+        <OctagonAlert size={18} aria-hidden="true" /> {subject} failed at simulated time {formatClock(failure.at)}. The
+        run has stopped.
       </h2>
       <p className="failure-message small breaks mono scrolls">{failure.message}</p>
       <p className="note">

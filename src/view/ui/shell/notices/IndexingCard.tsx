@@ -19,18 +19,18 @@ async function cancelIndexing(services: AppServices, canCancel: boolean): Promis
 
 export default function IndexingCard() {
   const services = useServices();
-  const indexing = useView((state) => state.indexing);
+  const progress = useView((state) => state.indexing);
   // While a run is loading, its own progress card has the Cancel button.
   const isOpening = useView((state) => state.opening !== undefined);
-  if (indexing === undefined) return null;
-  const { done, total, canCancel } = indexing;
-  const words = `${formatCount(done)} of ${formatCount(total)} items`;
+  if (progress === undefined) return null;
+  const { done, total, canCancel } = progress;
+  const text = `${formatCount(done)} of ${formatCount(total)} items`;
   return (
     <ProgressCard
       name="Building search indexes"
       lead="Indexing"
       measure="Items indexed"
-      words={words}
+      words={text}
       done={done}
       total={total}
     >

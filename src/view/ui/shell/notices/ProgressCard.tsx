@@ -40,16 +40,16 @@ export function ProgressCard({ name, lead, words, done, total, measure, children
 /** The card with the progress of a run that is being computed before it opens; empty otherwise. */
 export function RunLoadingCard() {
   const services = useServices();
-  const opening = useView((state) => state.opening);
-  if (opening === undefined) return null;
-  const { reached, end } = opening;
-  const words = `${formatElapsed(reached)} of ${formatElapsed(end)}`;
+  const progress = useView((state) => state.opening);
+  if (progress === undefined) return null;
+  const { reached, end } = progress;
+  const text = `${formatElapsed(reached)} of ${formatElapsed(end)}`;
   return (
     <ProgressCard
       name="Computing a run"
       lead="Computing"
       measure="Computation progress"
-      words={words}
+      words={text}
       done={reached}
       total={end}
     >

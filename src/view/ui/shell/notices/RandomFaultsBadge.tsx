@@ -11,13 +11,13 @@ export function RandomFaultsBadge() {
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (gameDay === undefined) return null;
   const { plan, struck } = gameDay;
-  const what = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}`;
+  const description = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}`;
   return (
     <button
       type="button"
       className="random-faults box row gap-3 small ink unbroken pad-x-2"
-      aria-label={`Stop random faults, ${what}`}
-      title={what}
+      aria-label={`Stop random faults, ${description}`}
+      title={description}
       onClick={() => void dispatchCommand(services, { kind: "setGameDay", plan: undefined })}
     >
       <span className="stage-tag-action">stop</span> <strong>Random faults</strong>

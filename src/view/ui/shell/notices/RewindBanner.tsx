@@ -11,9 +11,9 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 export function RewindBanner() {
   const services = useServices();
   const shownViolation = useView((state) => state.shownViolation);
-  const isHere = useView((state) => state.virtualNow === state.shownViolation?.at && !state.playing);
+  const isAtViolation = useView((state) => state.virtualNow === state.shownViolation?.at && !state.playing);
   const message = useView(
-    ({ verdicts, shownViolation: shown }) => verdicts.find(({ name }) => name === shown?.verdict)?.message,
+    ({ verdicts, shownViolation: violation }) => verdicts.find(({ name }) => name === violation?.verdict)?.message,
   );
   const button = useRef<HTMLButtonElement>(null);
   // The button gets the focus, so that users who use the keyboard can return immediately.
@@ -26,7 +26,7 @@ export function RewindBanner() {
     <section className="row box wrap apart gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
       <div className="spreads">
         <h2 id="look-back-title">
-          {isHere ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
+          {isAtViolation ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
           {describeGuarantee(verdict).promise.replace(/\.$/, "")}”
         </h2>
         <p className="small quiet">{message || shownViolation.message}</p>

@@ -13,23 +13,23 @@ const IndexingCard = lazyComponent("The indexing progress", () => import("./Inde
 
 /** Messages and progress beside the stage, of which only one is visible at a time. */
 export function StageCards() {
-  const looksBack = useView((state) => state.shownViolation !== undefined);
+  const showsViolation = useView((state) => state.shownViolation !== undefined);
   const hasNotice = useView((state) => state.notice !== undefined);
   const isOpening = useView((state) => state.opening !== undefined);
   const isIndexing = useView((state) => state.indexing !== undefined);
-  const isCourse = useView(hasLessonText);
+  const isLesson = useView(hasLessonText);
   const hidesScenario = useView((state) => isPageView(state.view) || isWatchingDrillRun(state));
-  const isFree = !looksBack && !isOpening && !isIndexing;
+  const isFree = !showsViolation && !isOpening && !isIndexing;
   return (
     <div className="stage-notes">
       {isOpening ? <RunLoadingCard /> : null}
       {isIndexing ? <IndexingCard /> : null}
-      {looksBack ? <RewindBanner /> : null}
+      {showsViolation ? <RewindBanner /> : null}
       {/* This element always exists: screen readers do not announce one that appears with its message. */}
       <div className="notice-place" role="status">
         {hasNotice && isFree ? <NoticeCard /> : null}
       </div>
-      {isFree && !hasNotice && !isCourse && !hidesScenario ? <ScenarioCard /> : null}
+      {isFree && !hasNotice && !isLesson && !hidesScenario ? <ScenarioCard /> : null}
     </div>
   );
 }

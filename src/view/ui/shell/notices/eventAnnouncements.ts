@@ -11,7 +11,7 @@ export { describeFinishedRequests } from "./requestAnnouncements.ts";
 export function describeKeyEvents(keyEvents: readonly ClusterEvent[], state: () => ViewState): readonly string[] {
   const context = createNarrationContext(state);
   return buildFeedRows(keyEvents).map((row) => {
-    const words = describeFeedRow(row, context);
-    return row.kind !== "losses" ? words : `${words}, at ${formatClock(row.losses[0].at)}`;
+    const text = describeFeedRow(row, context);
+    return row.kind !== "losses" ? text : `${text}, at ${formatClock(row.losses[0].at)}`;
   });
 }

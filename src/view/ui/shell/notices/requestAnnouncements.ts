@@ -15,25 +15,25 @@ export interface UserRequests {
   readonly eventsAtRisk?: readonly ClusterEvent[];
 }
 
-/** Returns one sentence, without a full stop, for each request whose outcome has changed since `before`. */
-export function describeFinishedRequests(before: UserRequests, now: UserRequests): readonly string[] {
-  const wrote = now.receipts.filter((write) => {
+/** Returns one sentence, without a full stop, for each request whose outcome has changed since `previous`. */
+export function describeFinishedRequests(previous: UserRequests, now: UserRequests): readonly string[] {
+  const finishedWrites = now.receipts.filter((write) => {
     const { requestId, outcome } = write;
-    const known = before.receipts.find((receipt) => receipt.requestId === requestId);
-    const wasAtRisk = known !== undefined && getReceiptState(known, before.eventsAtRisk) === "atRisk";
+    const oldReceipt = previous.receipts.find((receipt) => receipt.requestId === requestId);
+    const wasAtRisk = oldReceipt !== undefined && getReceiptState(oldReceipt, previous.eventsAtRisk) === "atRisk";
     const isNowLost = wasAtRisk && getReceiptState(write, now.eventsAtRisk) === "lost";
-    return isNowLost || (outcome !== "pending" && known?.outcome !== outcome);
+    return isNowLost || (outcome !== "pending" && oldReceipt?.outcome !== outcome);
   });
-  const searched = now.searches.filter(({ requestId, outcome }) => {
-    const known = before.searches.find((search) => search.requestId === requestId);
-    return outcome !== "pending" && known?.outcome !== outcome;
+  const finishedSearches = now.searches.filter(({ requestId, outcome }) => {
+    const oldSearch = previous.searches.find((search) => search.requestId === requestId);
+    return outcome !== "pending" && oldSearch?.outcome !== outcome;
   });
   return [
-    ...wrote.map(
+    ...finishedWrites.map(
       (receipt) =>
         `${describeReceiptRequest(receipt)}: ${describeReceiptOutcome(receipt, getReceiptState(receipt, now.eventsAtRisk))}`,
     ),
-    ...searched.map((search) =>
+    ...finishedSearches.map((search) =>
       [describeSearchOutcome(search), describeSearchQuality(search)]
         .filter(Boolean)
         .map((sentence) => sentence.replace(/\.$/, ""))

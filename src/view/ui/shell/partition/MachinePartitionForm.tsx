@@ -33,10 +33,10 @@ interface MachinePreset {
 function listPresets(ids: readonly MachineId[]): readonly MachinePreset[] {
   const [first] = ids;
   if (first === undefined || ids.length < 2) return [];
-  const half = ids.slice(0, Math.floor(ids.length / 2));
+  const firstHalf = ids.slice(0, Math.floor(ids.length / 2));
   return [
     { name: `${machineName(first)} alone`, machines: [first] },
-    ...(half.length > 1 ? [{ name: "Halves", machines: half }] : []),
+    ...(firstHalf.length > 1 ? [{ name: "Halves", machines: firstHalf }] : []),
   ];
 }
 
@@ -53,75 +53,75 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
   const ids = sharded.machines.map(({ id }) => id);
   // In a puzzle, a preset might be the solution.
   const presets = isPuzzle ? [] : listPresets(ids);
-  const suggested =
+  const suggestedIds =
     sharded.cuts.length > 0 ? findPartitionSides(sharded).slice(1).flat() : (presets[0]?.machines ?? []);
   // The cluster can change while the form is open.
-  const off = (chosenMachines ?? suggested).filter((id) => ids.includes(id));
-  const partsOff = chosenParts ?? (controller?.fault === "isolated" ? parts : []);
-  const rest = ids.filter((id) => !off.includes(id));
+  const isolatedIds = (chosenMachines ?? suggestedIds).filter((id) => ids.includes(id));
+  const isolatedParts = chosenParts ?? (controller?.fault === "isolated" ? parts : []);
+  const rest = ids.filter((id) => !isolatedIds.includes(id));
   const withParts = (side: readonly MachineId[]): readonly Address[] => [
     ...side,
-    ...parts.filter((part) => partsOff.includes(part) === (side === off)),
+    ...parts.filter((part) => isolatedParts.includes(part) === (side === isolatedIds)),
   ];
-  const sides = [off, rest].filter((side) => withParts(side).length > 0);
-  const after = summarizeController(supposeShardedController(sharded, { groups: sides.map(withParts) }));
-  const seat = after?.group === undefined ? CONTROLLER : after.group.leader;
-  const controllerSide = sides.find((side) => withParts(side).some((one) => one === seat));
+  const sides = [isolatedIds, rest].filter((side) => withParts(side).length > 0);
+  const controllerAfter = summarizeController(supposeShardedController(sharded, { groups: sides.map(withParts) }));
+  const controllerAddress = controllerAfter?.group === undefined ? CONTROLLER : controllerAfter.group.leader;
+  const controllerSide = sides.find((side) => withParts(side).some((address) => address === controllerAddress));
   const controllerOn = (side: readonly MachineId[]): readonly Address[] =>
     side === controllerSide ? [CONTROLLER] : [];
   const findWritable = (side: readonly MachineId[]) => findWritableShards(cluster, sharded.shards, withParts(side));
   const wording = controller === undefined ? QUORUM_WORDING : CONTROLLER_WORDING;
-  const shops = clients.map(({ clientId }) => clientId);
-  const joined = formatList(sideToJoin(sides, ids).map(machineName));
-  const isUp = (id: MachineId) => sharded.machines.some((one) => one.id === id && one.isUp);
+  const clientIds = clients.map(({ clientId }) => clientId);
+  const joinedNames = formatList(sideToJoin(sides, ids).map(machineName));
+  const isUp = (id: MachineId) => sharded.machines.some((machine) => machine.id === id && machine.isUp);
   const describeSide = (machines: readonly MachineId[]) => {
     if (machines.length === 0)
       return machines === controllerSide
         ? "The controller reaches no machine, so no shard can fail over."
         : "The isolated members of the controller have no majority.";
-    const [running, down] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
+    const [running, stopped] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
     const shards = findWritable(machines);
-    const what = shards.length === 0 ? wording.none : `${wording.some} ${formatList(shards)}`;
-    const lacksShops = shards.length > 0 && !withAttachedClients(machines, shops, sharded).some(isClient);
+    const quorumText = shards.length === 0 ? wording.none : `${wording.some} ${formatList(shards)}`;
+    const lacksClients = shards.length > 0 && !withAttachedClients(machines, clientIds, sharded).some(isClient);
     return [
       ...(running.length > 0
         ? [
-            `On ${formatList(running.map(machineName))}${machines === controllerSide ? ", with the controller" : ""}: ${what}${lacksShops ? ", but no client" : ""}.`,
+            `On ${formatList(running.map(machineName))}${machines === controllerSide ? ", with the controller" : ""}: ${quorumText}${lacksClients ? ", but no client" : ""}.`,
           ]
         : []),
-      ...(down.length > 0 ? [`${formatList(down.map(machineName))} ${isOrAre(down)} down.`] : []),
+      ...(stopped.length > 0 ? [`${formatList(stopped.map(machineName))} ${isOrAre(stopped)} down.`] : []),
     ].join(" ");
   };
-  const kept = sides.flatMap(findWritable);
-  const doubled = kept.filter((name, at) => kept.indexOf(name) < at);
-  const split = sharded.shards.map((_, shard) => shardName(shard)).filter((name) => !kept.includes(name));
-  const cuts = [...off, ...controllerOn(off)].flatMap((from) =>
+  const writableShards = sides.flatMap(findWritable);
+  const splitShards = writableShards.filter((name, index) => writableShards.indexOf(name) < index);
+  const split = sharded.shards.map((_, shard) => shardName(shard)).filter((name) => !writableShards.includes(name));
+  const cuts = [...isolatedIds, ...controllerOn(isolatedIds)].flatMap((from) =>
     [...rest, ...controllerOn(rest)].map((to) => ({ from, to })),
   );
   // The grid marks the side without the controller, or else the smaller side, as isolated. That may not be the
   // selected side. Existing partitions can change the sides.
   const [largest = []] = findPartitionSides({ machines: sharded.machines, cuts });
-  const marked = sharded.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
-  const outlook = [
+  const markedIds = sharded.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
+  const forecast = [
     ...sides.map(describeSide),
     ...(split.length > 0 ? [`${wording.neither} ${formatList(split)}.`] : []),
-    ...(doubled.length > 0 && controller
-      ? [`With a leader on each side, ${formatList(doubled)} can lose acknowledged writes.`]
+    ...(splitShards.length > 0 && controller
+      ? [`With a leader on each side, ${formatList(splitShards)} can lose acknowledged writes.`]
       : []),
     ...(controller && controller.status !== "up" ? [`The controller is ${controller.status}.`] : []),
-    ...(after?.fault === "noMajority" ? ["Neither side has a majority of the controller’s members."] : []),
+    ...(controllerAfter?.fault === "noMajority" ? ["Neither side has a majority of the controller’s members."] : []),
     ...(controller ? ["This is the outcome once all timeouts have run out."] : []),
-    ...(marked.length > 0 ? [`The overview will show ${formatList(marked.map(machineName))} as isolated.`] : []),
-    `New machines will join the same side as ${joined}.`,
+    ...(markedIds.length > 0 ? [`The overview will show ${formatList(markedIds.map(machineName))} as isolated.`] : []),
+    `New machines will join the same side as ${joinedNames}.`,
   ];
   return (
     <PartitionFormLayout
       {...props}
       groups={sides.map((side) => [
-        ...withAttachedClients(side, shops, sharded),
+        ...withAttachedClients(side, clientIds, sharded),
         ...withParts(side).slice(side.length),
       ])}
-      outlook={outlook}
+      outlook={forecast}
     >
       {presets.length === 0 ? null : (
         <fieldset className="buttons">
@@ -131,7 +131,9 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
               key={name}
               className="inverts"
               aria-pressed={
-                partsOff.length === 0 && machines.length === off.length && machines.every((id) => off.includes(id))
+                isolatedParts.length === 0 &&
+                machines.length === isolatedIds.length &&
+                machines.every((id) => isolatedIds.includes(id))
               }
               onClick={() => {
                 setOff(machines);
@@ -150,8 +152,10 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
           <label key={id} className="row target">
             <input
               type="checkbox"
-              checked={off.includes(id)}
-              onChange={({ target }) => setOff(target.checked ? [...off, id] : off.filter((one) => one !== id))}
+              checked={isolatedIds.includes(id)}
+              onChange={({ target }) =>
+                setOff(target.checked ? [...isolatedIds, id] : isolatedIds.filter((replica) => replica !== id))
+              }
             />
             {machineName(id)}
           </label>
@@ -160,9 +164,11 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
           <label key={part} className="row target">
             <input
               type="checkbox"
-              checked={partsOff.includes(part)}
+              checked={isolatedParts.includes(part)}
               onChange={({ target }) =>
-                setPartsOff(target.checked ? [...partsOff, part] : partsOff.filter((one) => one !== part))
+                setPartsOff(
+                  target.checked ? [...isolatedParts, part] : isolatedParts.filter((address) => address !== part),
+                )
               }
             />
             {nameOf(part)}

@@ -41,12 +41,13 @@ function useSides(
 ): readonly [sides: Sides, presetId: string | undefined, choose: (choice: Sides | string) => void] {
   const groups = useView((state) => state.groups);
   const [choice, setChoice] = useState<Sides | string>();
-  const findSides = (wanted: string | undefined): Sides | undefined => presets.find(({ id }) => id === wanted)?.sides;
-  const suggested = groups.length > 0 || isPuzzle ? undefined : findSides(DEFAULT_PRESET_ID);
+  const findSides = (presetId: string | undefined): Sides | undefined =>
+    presets.find(({ id }) => id === presetId)?.sides;
+  const suggestedSides = groups.length > 0 || isPuzzle ? undefined : findSides(DEFAULT_PRESET_ID);
   const sides =
     typeof choice === "object"
       ? fitSidesToMembers(choice, members)
-      : (findSides(choice) ?? suggested ?? groupsToSides(groups, members));
+      : (findSides(choice) ?? suggestedSides ?? groupsToSides(groups, members));
   // In a small cluster, several presets have the same sides.
   const matching = presets.filter((preset) => isSameSides(preset.sides, sides)).map(({ id }) => id);
   return [sides, matching.find((id) => id === (choice ?? DEFAULT_PRESET_ID)) ?? matching[0], setChoice];
@@ -86,8 +87,8 @@ function Row({ address, detail, side, sides, onChoose }: RowProps) {
 
 function describeMember(address: Address, { replicas, clients, controller, metadataLeader }: Participants): string {
   if (address === CONTROLLER) return controller?.status ?? "";
-  const own = listOwnMembers(controller?.group).find((member) => member.address === address);
-  if (own !== undefined) return own.status;
+  const ownMember = listOwnMembers(controller?.group).find((member) => member.address === address);
+  if (ownMember !== undefined) return ownMember.status;
   const client = clients.find(({ clientId }) => clientId === address);
   if (client !== undefined) return `near ${shownName(client.home)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
@@ -105,14 +106,17 @@ interface SideTableProps {
 }
 
 function SideTable({ members, sides, onChange }: SideTableProps) {
-  const offered = getAvailableSides(sides, members.replicas.length + listControllerParts(members.controller).length);
+  const availableSides = getAvailableSides(
+    sides,
+    members.replicas.length + listControllerParts(members.controller).length,
+  );
   return (
     <table className="facts wide">
       <caption className="only-read">The side of each replica and client</caption>
       <thead>
         <tr>
           <th scope="col">{members.controller ? "Participant" : "Replica or client"}</th>
-          {offered.map((side) => (
+          {availableSides.map((side) => (
             <th key={side} scope="col" className="to-middle">
               {side}
             </th>
@@ -131,7 +135,7 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
                 : []),
             ].join(", ")}
             side={sides.get(address) ?? "A"}
-            sides={offered}
+            sides={availableSides}
             onChoose={(side) => onChange(new Map([...sides, [address, side]]))}
           />
         ))}

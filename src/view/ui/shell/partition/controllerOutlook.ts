@@ -34,12 +34,12 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
   const { running, storing } = classifyVoters(onSide);
   const { leader, inSync } = controller.assignment;
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller });
-  const tooFew =
+  const tooFewText =
     running.length <= minFollowersOf(config)
       ? describeMinFollowers(config)
       : `writes stop, because the in-sync set needs ${plural(countGuaranteedCopies(config), "replica")}`;
   if (running.includes(leader) && inSync.includes(leader)) {
-    if (!rules.canAcknowledge(leader, running, storing)) return tooFew;
+    if (!rules.canAcknowledge(leader, running, storing)) return tooFewText;
     const missing = inSync.filter((id) => !storing.includes(id));
     return missing.length === 0
       ? `writes continue on ${shownName(leader)}`
@@ -54,7 +54,7 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
   if (successors.some((id) => inSync.includes(id))) return "writes resume once the controller appoints a new leader";
   if (successors.length > 0) return "writes resume after an unclean election, which can lose acknowledged writes";
   return running.some((id) => controller.eligible.includes(id))
-    ? tooFew
+    ? tooFewText
     : "writes stop, because no in-sync replica can take over";
 }
 
@@ -62,25 +62,25 @@ function describeDisconnectedSide({ config, members, onSide, controller }: SideF
   const { running, storing } = classifyVoters(onSide);
   const leader = findLeaders(onSide).find(({ replicaId }) => running.includes(replicaId));
   const condition = conditionOf(controller);
-  const without =
+  const causeText =
     condition === "up"
       ? "without the controller"
       : `while the controller ${condition === "noMajority" ? "has no majority" : describeControllerFault(condition)}`;
-  if (leader === undefined) return `writes stop, because no leader can be appointed ${without}`;
+  if (leader === undefined) return `writes stop, because no leader can be appointed ${causeText}`;
   const { replicaId, awaited } = leader;
   const name = shownName(replicaId);
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
   if (running.length <= minFollowersOf(config)) return describeMinFollowers(config);
   const mustDrop = !rules.canAcknowledge(replicaId, running, storing);
-  const predicted = quorumRulesAmong(config, listReplicaIds(members), { controller });
-  if (mustDrop && !(mayDropFollowers(config) && predicted.canAcknowledge(replicaId, running, storing)))
-    return `writes stop, because ${name} cannot change the in-sync set ${without}`;
+  const predictedRules = quorumRulesAmong(config, listReplicaIds(members), { controller });
+  if (mustDrop && !(mayDropFollowers(config) && predictedRules.canAcknowledge(replicaId, running, storing)))
+    return `writes stop, because ${name} cannot change the in-sync set ${causeText}`;
   if (!rules.canKeepLeading(storing, replicaId)) return `writes stop when ${name}’s lease expires`;
-  const hasRival = classifyVoters(members).running.some(
+  const hasRivalLeader = classifyVoters(members).running.some(
     (id) => controller.connected.includes(id) && controller.eligible.includes(id),
   );
   const effect = mustDrop ? `writes resume once ${name} stops waiting for the others` : `writes continue on ${name}`;
-  return `${effect}${hasRival ? ", but the failover will lose them" : ""}`;
+  return `${effect}${hasRivalLeader ? ", but the failover will lose them" : ""}`;
 }
 
 /** `group` is one of the partition's `groups`. */
@@ -91,12 +91,12 @@ export function describeControlledSide(
   replicas: readonly ReplicaSummary[],
   controller: ControllerFrame,
 ): string {
-  const who = formatStageNames(group);
+  const names = formatStageNames(group);
   const members = filterVoters(replicas);
   const onSide = members.filter(({ replicaId }) => group.includes(replicaId));
-  if (classifyVoters(onSide).running.length === 0) return `${who}: no replica on this side can lead.`;
-  if (!group.some(isClient)) return `${who}: no client is on this side, so no writes arrive.`;
-  const after = supposeController(controller, replicaIds(Math.max(...listReplicaIds(replicas))), { groups });
-  const facts = { config, members, onSide, controller: after };
-  return `${who}: ${after.connected.some((id) => group.includes(id)) ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;
+  if (classifyVoters(onSide).running.length === 0) return `${names}: no replica on this side can lead.`;
+  if (!group.some(isClient)) return `${names}: no client is on this side, so no writes arrive.`;
+  const controllerAfter = supposeController(controller, replicaIds(Math.max(...listReplicaIds(replicas))), { groups });
+  const facts = { config, members, onSide, controller: controllerAfter };
+  return `${names}: ${controllerAfter.connected.some((id) => group.includes(id)) ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;
 }

@@ -43,13 +43,13 @@ export function classifyVoters(voters: readonly Voter[]): SideVoters {
 type DescribeSide = (config: ClusterConfig, rules: QuorumRules, side: SideVoters, hasClient: boolean) => string;
 
 const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing, leader }, hasClient) => {
-  const hasEnoughCopies = running.some((id) => rules.canAcknowledge(id, running, storing));
+  const canAcknowledge = running.some((id) => rules.canAcknowledge(id, running, storing));
   if (meetsQuorum(rules.electionQuorum(), running)) {
-    return hasEnoughCopies
+    return canAcknowledge
       ? "can elect a leader and acknowledge writes"
       : `can elect a leader, but a write needs ${plural(countGuaranteedCopies(config), "replica")}`;
   }
-  if (!hasEnoughCopies) return "can neither elect a leader nor acknowledge writes";
+  if (!canAcknowledge) return "can neither elect a leader nor acknowledge writes";
   if (leader === undefined) return "cannot elect a leader, so writes stop";
   const name = shownName(leader);
   if (!rules.canKeepLeading(storing)) return `cannot elect a leader, and ${name} will step down, so writes stop`;
@@ -61,18 +61,21 @@ const describeLeaderlessSide: DescribeSide = (config, rules, { running, storing 
   const describeSize = (size: number): string =>
     `${plural(size, "replica")}${usesRegionalQuorums(config) ? " in one region" : ""}`;
   const canRead = running.some((id) => rules.canRead(id, running));
-  const needsCopies = `a write needs ${describeSize(config.writeQuorum)}`;
+  const quorumText = `a write needs ${describeSize(config.writeQuorum)}`;
   const needsAnswers = `a search needs ${describeSize(config.readQuorum)}`;
-  const voting = listMemberMachines({ cluster: config }, rules.membershipQuorum()[0]?.among);
-  if (config.metadata && running.filter((id) => voting.includes(id)).length < countVotesToElect(voting.length))
+  const votingMachines = listMemberMachines({ cluster: config }, rules.membershipQuorum()[0]?.among);
+  if (
+    config.metadata &&
+    running.filter((id) => votingMachines.includes(id)).length < countVotesToElect(votingMachines.length)
+  )
     return `${canRead ? "can search, but" : "cannot search, and"} refuses writes without a majority for the metadata`;
   if (running.some((id) => rules.canAcknowledge(id, running, storing))) {
     return canRead ? "can write and search" : `can write, but ${needsAnswers}`;
   }
-  if (canRead) return `can search, but ${needsCopies}`;
+  if (canRead) return `can search, but ${quorumText}`;
   return running.some((id) => meetsQuorum(rules.writeQuorum(id, storing), storing))
     ? `can neither write nor search, since both need ${describeSize(config.readQuorum)}`
-    : `can neither write nor search, since ${needsCopies} and ${needsAnswers}`;
+    : `can neither write nor search, since ${quorumText} and ${needsAnswers}`;
 };
 
 const DESCRIBERS: Readonly<Record<ClusterKind, DescribeSide>> = {
@@ -82,8 +85,8 @@ const DESCRIBERS: Readonly<Record<ClusterKind, DescribeSide>> = {
 
 /** Notes such as "r2 down" on the voters that do not count in full. */
 function listImpairments(voters: readonly ReplicaSummary[], { running, storing }: SideVoters): readonly string[] {
-  const note = (state: string, applies: (voter: ReplicaSummary) => boolean): readonly string[] =>
-    voters.some(applies) ? [`${formatReplicaNames(voters.filter(applies))} ${state}`] : [];
+  const note = (state: string, matches: (voter: ReplicaSummary) => boolean): readonly string[] =>
+    voters.some(matches) ? [`${formatReplicaNames(voters.filter(matches))} ${state}`] : [];
   return [
     ...note("down", ({ alive }) => !alive),
     ...note("not responding", ({ alive, replicaId: id }) => alive && !running.includes(id)),
@@ -97,19 +100,19 @@ export function describePartitionSide(
   config: ClusterConfig,
   summaries: readonly ReplicaSummary[],
 ): string {
-  const who = formatStageNames(group);
+  const names = formatStageNames(group);
   const onSide = summaries.filter(({ replicaId: id }) => group.includes(id));
   const voters = filterVoters(onSide);
-  if (!onSide.some(({ alive }) => alive)) return `${who}: no replica is running, so requests go unanswered.`;
-  if (!voters.some(({ alive }) => alive)) return `${who}: no voting replica is running, so writes stop.`;
+  if (!onSide.some(({ alive }) => alive)) return `${names}: no replica is running, so requests go unanswered.`;
+  if (!voters.some(({ alive }) => alive)) return `${names}: no voting replica is running, so writes stop.`;
   const side = classifyVoters(voters);
   const rules = quorumRulesAmong(config, listReplicaIds(filterVoters(summaries)));
   const abilities = DESCRIBERS[kindOfCluster(config)](config, rules, side, group.some(isClient));
-  const share = [
+  const countParts = [
     `${side.running.length} of ${plural(config.replicaCount, "replica")}`,
     ...listImpairments(voters, side),
   ];
-  return `The side with ${who} (${share.join(", ")}) ${abilities}.`;
+  return `The side with ${names} (${countParts.join(", ")}) ${abilities}.`;
 }
 
 /** The names of the shards that would keep acknowledging writes if this side were separated from the rest. */
@@ -120,20 +123,20 @@ export function findWritableShards(
 ): readonly string[] {
   return shards.flatMap(({ copies, controller, metadata }, shard) => {
     const voters = filterVoters(
-      copies.map((copy, slot) => ({ ...copy.status, ...copy, replicaId: replicaId(slot + 1) })),
+      copies.map((replica, slot) => ({ ...replica.status, ...replica, replicaId: replicaId(slot + 1) })),
     );
     const onSide = voters.filter(({ machine }) => machine !== undefined && side.includes(machine));
     const { running, storing, leader } = classifyVoters(onSide);
-    const after =
+    const controllerAfter =
       controller &&
       supposeController(
         controller,
         copies.map(({ machine }) => machine),
         { groups: [side] },
       );
-    const connected = running.filter((id) => after?.connected.includes(id));
+    const connected = running.filter((id) => controllerAfter?.connected.includes(id));
     const rules = quorumRulesAmong(config, listReplicaIds(voters), {
-      controller: after && { ...after, connected },
+      controller: controllerAfter && { ...controllerAfter, connected },
       metadata:
         metadata &&
         supposeMetadata(
@@ -142,9 +145,9 @@ export function findWritableShards(
           { groups: [side] },
         ),
     });
-    const appointed = voters.find(({ replicaId: id }) => id === controller?.assignment.leader);
+    const appointee = voters.find(({ replicaId: id }) => id === controller?.assignment.leader);
     // Sticky clients do not follow a failover while their leader is only silent.
-    if (config.controller?.client === "sticky" && appointed?.alive && !onSide.includes(appointed)) return [];
+    if (config.controller?.client === "sticky" && appointee?.alive && !onSide.includes(appointee)) return [];
     // A replaced leader steps down when it hears from the controller.
     const isDeposed = connected.length > 0 && leader !== controller?.assignment.leader;
     return canSustainWrites(rules, running, isDeposed ? undefined : leader, storing) ? [shardName(shard)] : [];

@@ -18,8 +18,8 @@ export type Sides = ReadonlyMap<Address, Side>;
 /** Returns the sides in use plus one more. At least three are offered if there are three replicas. */
 export function getAvailableSides(sides: Sides, replicaCount: number): readonly Side[] {
   const last = SIDES.findLastIndex((side) => [...sides.values()].includes(side));
-  const wanted = Math.max(last + 2, Math.min(3, replicaCount), 2);
-  return SIDES.slice(0, Math.min(wanted, Math.max(2, replicaCount)));
+  const sideCount = Math.max(last + 2, Math.min(3, replicaCount), 2);
+  return SIDES.slice(0, Math.min(sideCount, Math.max(2, replicaCount)));
 }
 
 export interface Participants {
@@ -46,13 +46,13 @@ export function listParticipantAddresses({ replicas, clients, controller }: Part
 
 /** The replicas and clients on each side. Empty sides are omitted. */
 export function sidesToGroups(sides: Sides): readonly (readonly Address[])[] {
-  return SIDES.map((side) => [...sides].filter(([, chosen]) => chosen === side).map(([address]) => address)).filter(
+  return SIDES.map((side) => [...sides].filter(([, assigned]) => assigned === side).map(([address]) => address)).filter(
     (group) => group.length > 0,
   );
 }
 
-export function isSameSides(one: Sides, other: Sides): boolean {
-  return one.size === other.size && [...one].every(([address, side]) => other.get(address) === side);
+export function isSameSides(a: Sides, b: Sides): boolean {
+  return a.size === b.size && [...a].every(([address, side]) => b.get(address) === side);
 }
 
 /** The sides for the groups of a partition. Replicas and clients in no group are on the first free side. */
@@ -61,42 +61,43 @@ export function groupsToSides(groups: readonly (readonly Address[])[], members: 
   return new Map(
     listParticipantAddresses(members).map((address): [Address, Side] => {
       // A frame's groups do not list the members, so each joins a machine that it reaches.
-      const beside = members.controller?.group?.members.find((one) => one.address === address && !isReplica(address))
-        ?.reaches[0];
-      const at = groups.findIndex((group) =>
-        group.includes(groups.flat().includes(address) ? address : (beside ?? address)),
+      const hostReplica = members.controller?.group?.members.find(
+        (member) => member.address === address && !isReplica(address),
+      )?.reaches[0];
+      const index = groups.findIndex((group) =>
+        group.includes(groups.flat().includes(address) ? address : (hostReplica ?? address)),
       );
-      return [address, at < 0 ? rest : (SIDES[at] ?? rest)];
+      return [address, index < 0 ? rest : (SIDES[index] ?? rest)];
     }),
   );
 }
 
 /** When a replica changes sides, moves the local clients that were on its side along with it. */
-export function moveClientsWithReplicas(before: Sides, next: Sides, { clients }: Participants): Sides {
-  const moved = clients.flatMap(({ clientId, home }): (readonly [Address, Side])[] => {
+export function moveClientsWithReplicas(previous: Sides, next: Sides, { clients }: Participants): Sides {
+  const movedClients = clients.flatMap(({ clientId, home }): (readonly [Address, Side])[] => {
     const side = next.get(home);
-    const follows = side !== before.get(home) && before.get(clientId) === before.get(home);
-    return side !== undefined && follows ? [[clientId, side]] : [];
+    const followsHome = side !== previous.get(home) && previous.get(clientId) === previous.get(home);
+    return side !== undefined && followsHome ? [[clientId, side]] : [];
   });
-  return new Map([...next, ...moved]);
+  return new Map([...next, ...movedClients]);
 }
 
-/** Two sides: A with all replicas and clients for which `inA` returns true, and B with the rest. */
-function splitInTwo(members: Participants, inA: (address: Address) => boolean): Sides {
+/** Two sides: A with all replicas and clients for which `isOnSideA` returns true, and B with the rest. */
+function splitInTwo(members: Participants, isOnSideA: (address: Address) => boolean): Sides {
   return new Map(
-    listParticipantAddresses(members).map((address): [Address, Side] => [address, inA(address) ? "A" : "B"]),
+    listParticipantAddresses(members).map((address): [Address, Side] => [address, isOnSideA(address) ? "A" : "B"]),
   );
 }
 
 /** Drops whoever has left the cluster. A new client joins its replica's side, and anyone else the largest side. */
 export function fitSidesToMembers(sides: Sides, members: Participants): Sides {
-  const countOn = (side: Side): number =>
+  const countReplicasOn = (side: Side): number =>
     members.replicas.filter(({ replicaId }) => sides.get(replicaId) === side).length;
-  const [largest = "A"] = SIDES.toSorted((one, other) => countOn(other) - countOn(one));
+  const [largest = "A"] = SIDES.toSorted((a, b) => countReplicasOn(b) - countReplicasOn(a));
   return new Map(
     listParticipantAddresses(members).map((address): [Address, Side] => {
-      const home = members.clients.find(({ clientId }) => clientId === address)?.home;
-      return [address, sides.get(address) ?? sides.get(home ?? address) ?? largest];
+      const homeId = members.clients.find(({ clientId }) => clientId === address)?.home;
+      return [address, sides.get(address) ?? sides.get(homeId ?? address) ?? largest];
     }),
   );
 }
@@ -115,15 +116,16 @@ export interface PartitionPreset {
  * them, unless the name says otherwise.
  */
 export function buildPartitionPresets(members: Participants): readonly PartitionPreset[] {
-  const leading = currentLeader(members.replicas);
-  const hasNoLeader = leading === undefined;
-  const leader = (leading ?? filterVoters(members.replicas).find(({ alive }) => alive) ?? members.replicas[0])
+  const leaderReplica = currentLeader(members.replicas);
+  const hasNoLeader = leaderReplica === undefined;
+  const leader = (leaderReplica ?? filterVoters(members.replicas).find(({ alive }) => alive) ?? members.replicas[0])
     ?.replicaId;
-  const one = hasNoLeader && leader !== undefined ? shownName(leader) : "Leader";
+  const leaderName = hasNoLeader && leader !== undefined ? shownName(leader) : "Leader";
   const total = filterVoters(members.replicas).length;
   const isLeader = (address: Address) => address === leader;
   const homeOf = (address: Address) => members.clients.find(({ clientId }) => clientId === address)?.home ?? address;
-  const besideHome = (isIn: (address: Address) => boolean) => splitInTwo(members, (address) => isIn(homeOf(address)));
+  const splitByHome = (isOnSideA: (address: Address) => boolean) =>
+    splitInTwo(members, (address) => isOnSideA(homeOf(address)));
   // With an odd number of voters, this would repeat "Halves".
   const minority = {
     id: "minority",
@@ -133,18 +135,18 @@ export function buildPartitionPresets(members: Participants): readonly Partition
   const isSeparate =
     members.controller !== undefined && !members.controller.group?.members.some(({ address }) => isReplica(address));
   const isController = (address: Address) => listControllerParts(members.controller).includes(address);
-  const aroundController = [
+  const controllerPresets = [
     {
       id: "withController",
-      name: `${one} and the controller`,
-      sides: besideHome((address) => isLeader(address) || isController(address)),
+      name: `${leaderName} and the controller`,
+      sides: splitByHome((address) => isLeader(address) || isController(address)),
     },
     { id: "controller", name: "Controller alone", sides: splitInTwo(members, isController) },
   ];
   return [
-    { id: "alone", name: `${one} alone`, sides: splitInTwo(members, isLeader) },
-    { id: DEFAULT_PRESET_ID, name: `${one} and its clients`, sides: besideHome(isLeader) },
-    ...(isSeparate ? aroundController : total > 3 && total % 2 === 0 ? [minority] : []),
+    { id: "alone", name: `${leaderName} alone`, sides: splitInTwo(members, isLeader) },
+    { id: DEFAULT_PRESET_ID, name: `${leaderName} and its clients`, sides: splitByHome(isLeader) },
+    ...(isSeparate ? controllerPresets : total > 3 && total % 2 === 0 ? [minority] : []),
     ...(members.controller && total <= 2
       ? []
       : [{ id: "halves", name: "Halves", sides: separateLeader(members, leader, Math.max(1, Math.floor(total / 2))) }]),
@@ -176,16 +178,16 @@ export function buildRegionPresets(
     const region = members.controller?.group?.members.find(({ address }) => address === part)?.zone ?? controllerRegion;
     groups.at(regions.findIndex(({ name }) => name === region))?.push(part);
   }
-  const isWhole = members.replicas.every(({ replicaId }) =>
+  const areAllInRegions = members.replicas.every(({ replicaId }) =>
     regions.some(({ replicas }) => replicas.includes(replicaId)),
   );
-  const sides = groups.length + (isWhole ? 0 : 1);
+  const sides = groups.length + (areAllInRegions ? 0 : 1);
   if (sides < 2) return [];
   if (sides <= SIDES.length) return [{ id: "regions", name: "By region", sides: groupsToSides(groups, members) }];
-  return regions.map(({ name }, at) => ({
+  return regions.map(({ name }, index) => ({
     id: `region ${name}`,
     name: `${name} alone`,
-    sides: splitInTwo(members, (address) => groups[at]?.includes(address) ?? false),
+    sides: splitInTwo(members, (address) => groups[index]?.includes(address) ?? false),
   }));
 }
 
@@ -196,10 +198,10 @@ export function buildRegionPresets(
 function separateLeader(members: Participants, leader: ReplicaId | undefined, size: number): Sides {
   const { clients } = members;
   const voters = filterVoters(members.replicas).map(({ replicaId }) => replicaId);
-  const at = leader === undefined ? 0 : voters.indexOf(leader);
+  const leaderIndex = leader === undefined ? 0 : voters.indexOf(leader);
   // Neighbours on the stage's ring, which one wall can separate from the rest.
-  const arcs = Array.from({ length: size }, (_, back) =>
-    voters.filter((_, slot) => (slot - at + back + voters.length) % voters.length < size),
+  const arcs = Array.from({ length: size }, (_, offset) =>
+    voters.filter((_, slot) => (slot - leaderIndex + offset + voters.length) % voters.length < size),
   );
   const listLocal = (arc: readonly ReplicaId[]): readonly ClientSummary[] =>
     clients.filter(({ home }) => arc.includes(home));

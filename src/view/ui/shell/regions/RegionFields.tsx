@@ -21,24 +21,26 @@ interface RegionFieldsProps {
   readonly onChange: (draft: RegionDraft) => void;
 }
 
-const counts = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, at) => String(at + 1));
+const counts = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, index) => String(index + 1));
 
 /** Places with measured distances that no other region in the dialog uses. */
-function freePlaces(rows: readonly RegionRow[], own?: string): readonly string[] {
-  const free = AWS_REGIONS.filter((place) => place === own || rows.every(({ name }) => name !== place));
-  return own === undefined || free.some((place) => place === own) ? free : [own, ...free];
+function listUnusedRegions(rows: readonly RegionRow[], currentName?: string): readonly string[] {
+  const unused = AWS_REGIONS.filter((region) => region === currentName || rows.every(({ name }) => name !== region));
+  return currentName === undefined || unused.some((region) => region === currentName)
+    ? unused
+    : [currentName, ...unused];
 }
 
-function withRow(draft: RegionDraft, at: number, row: RegionRow): RegionDraft {
-  const before = draft.rows[at]?.name;
-  const leader = draft.leader === before ? row.name : draft.leader;
-  return { ...draft, leader, rows: draft.rows.map((other, place) => (place === at ? row : other)) };
+function withRow(draft: RegionDraft, rowIndex: number, row: RegionRow): RegionDraft {
+  const oldName = draft.rows[rowIndex]?.name;
+  const leader = draft.leader === oldName ? row.name : draft.leader;
+  return { ...draft, leader, rows: draft.rows.map((otherRow, index) => (index === rowIndex ? row : otherRow)) };
 }
 
-function withoutRow(draft: RegionDraft, at: number): RegionDraft {
-  const rows = draft.rows.filter((_, place) => place !== at);
-  const isLed = rows.some(({ name }) => name === draft.leader);
-  return { ...draft, rows, leader: isLed ? draft.leader : (rows[0]?.name ?? "") };
+function withoutRow(draft: RegionDraft, rowIndex: number): RegionDraft {
+  const rows = draft.rows.filter((_, index) => index !== rowIndex);
+  const hasLeaderRow = rows.some(({ name }) => name === draft.leader);
+  return { ...draft, rows, leader: hasLeaderRow ? draft.leader : (rows[0]?.name ?? "") };
 }
 
 interface RowProps extends RegionFieldsProps {
@@ -52,7 +54,7 @@ function Row({ draft, onChange, at, row }: RowProps) {
       <SelectField
         label={`Region ${at + 1}`}
         value={row.name}
-        choices={freePlaces(draft.rows, row.name)}
+        choices={listUnusedRegions(draft.rows, row.name)}
         onChoose={(name) => onChange(withRow(draft, at, { ...row, name }))}
       />
       <SelectField
@@ -74,18 +76,18 @@ function Distances({ draft, onChange }: RegionFieldsProps) {
   return (
     <Section title="Round-trip times">
       <div className="columns rows">
-        {listRegionPairs(draft.rows).map(([one, other]) => (
+        {listRegionPairs(draft.rows).map(([from, to]) => (
           <NumberField
-            key={regionPairKey(one, other)}
-            range={{ ...ROUND_TRIP_RANGE, label: `${one} – ${other}` }}
-            value={getDraftRoundTrip(draft, one, other)}
-            onValue={(value) => onChange({ ...draft, own: { ...draft.own, [regionPairKey(one, other)]: value } })}
+            key={regionPairKey(from, to)}
+            range={{ ...ROUND_TRIP_RANGE, label: `${from} – ${to}` }}
+            value={getDraftRoundTrip(draft, from, to)}
+            onValue={(value) => onChange({ ...draft, own: { ...draft.own, [regionPairKey(from, to)]: value } })}
           />
         ))}
         <NumberField
           range={{ ...ROUND_TRIP_RANGE, label: "Within a region" }}
           value={draft.within}
-          onValue={(within) => onChange({ ...draft, within })}
+          onValue={(innerRoundTripMs) => onChange({ ...draft, within: innerRoundTripMs })}
         />
       </div>
       <p className="note">
@@ -98,12 +100,12 @@ function Distances({ draft, onChange }: RegionFieldsProps) {
 
 export function RegionFields({ draft, onChange }: RegionFieldsProps) {
   const { rows } = draft;
-  const [next] = freePlaces(rows);
+  const [next] = listUnusedRegions(rows);
   return (
     <div className="rows gap-3 pad-y-3">
       <ul className="rows">
-        {rows.map((row, at) => (
-          <Row key={row.name} draft={draft} onChange={onChange} at={at} row={row} />
+        {rows.map((row, index) => (
+          <Row key={row.name} draft={draft} onChange={onChange} at={index} row={row} />
         ))}
       </ul>
       <div className="gap-4 row wrap apart">

@@ -64,10 +64,10 @@ function TradeOffs({ planned }: { readonly planned: RunConfig }) {
 
 /** Moves the focus to the first field with an error. Returns false if there is none. */
 function focusInvalidField(fields: HTMLDetailsElement | null): boolean {
-  const wrong = fields?.querySelector<HTMLElement>('[aria-invalid="true"]') ?? undefined;
-  if (fields === null || wrong === undefined) return false;
+  const invalidField = fields?.querySelector<HTMLElement>('[aria-invalid="true"]') ?? undefined;
+  if (fields === null || invalidField === undefined) return false;
   fields.open = true;
-  wrong.focus();
+  invalidField.focus();
   return true;
 }
 
@@ -79,29 +79,29 @@ interface RegionsFormProps {
 function RegionsForm({ config, first }: RegionsFormProps) {
   const services = useServices();
   const close = useCloseDialog();
-  const own = useRef<HTMLDetailsElement>(null);
+  const detailsRef = useRef<HTMLDetailsElement>(null);
   const [draft, setDraft] = useState(first);
   const total = countDraftReplicas(draft.rows);
   const isTooMany = total > MAX_INTERFACE_REPLICAS;
-  const planned = isTooMany ? undefined : applyRegionDraft(config, draft);
+  const plannedConfig = isTooMany ? undefined : applyRegionDraft(config, draft);
   const start = () => {
-    if (focusInvalidField(own.current)) return;
+    if (focusInvalidField(detailsRef.current)) return;
     close();
-    void restartWithConfig(services, planned?.cluster.replicaCount ?? total, (before) =>
-      applyRegionDraft(before, draft),
+    void restartWithConfig(services, plannedConfig?.cluster.replicaCount ?? total, (previous) =>
+      applyRegionDraft(previous, draft),
     );
   };
   return (
     <>
       <div className="scrolls dialog-rows rows gap-3">
-        <PresetTable config={config} planned={planned} onChoose={setDraft} />
-        {planned === undefined ? (
+        <PresetTable config={config} planned={plannedConfig} onChoose={setDraft} />
+        {plannedConfig === undefined ? (
           <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
         ) : (
-          <TradeOffs planned={planned} />
+          <TradeOffs planned={plannedConfig} />
         )}
         {draft.rows.length === 0 ? null : (
-          <details ref={own}>
+          <details ref={detailsRef}>
             <summary className="strong">Custom regions and latencies</summary>
             <RegionFields draft={draft} onChange={setDraft} />
           </details>

@@ -39,12 +39,12 @@ export const MAX_DRAFT_REGIONS = 5;
 const DEFAULT_ROUND_TRIP_MS = 100;
 
 /** The round trip between two regions in milliseconds. An override takes precedence over the measured value. */
-export function getDraftRoundTrip({ own }: RegionDraft, one: string, other: string): number {
-  return own[regionPairKey(one, other)] ?? pingBetween(one, other) ?? DEFAULT_ROUND_TRIP_MS;
+export function getDraftRoundTrip({ own }: RegionDraft, from: string, to: string): number {
+  return own[regionPairKey(from, to)] ?? pingBetween(from, to) ?? DEFAULT_ROUND_TRIP_MS;
 }
 
 export function listRegionPairs(rows: readonly RegionRow[]): readonly (readonly [string, string])[] {
-  return rows.flatMap(({ name }, at) => rows.slice(at + 1).map((other) => [name, other.name] as const));
+  return rows.flatMap(({ name }, index) => rows.slice(index + 1).map((row) => [name, row.name] as const));
 }
 
 export function countDraftReplicas(rows: readonly RegionRow[]): number {
@@ -67,16 +67,16 @@ function regionsOf({ regions, replicaCount }: ClusterConfig): readonly Region[] 
 export function regionDraftFromConfig({ cluster, network }: RunConfig, leader: ReplicaId | undefined): RegionDraft {
   if (cluster.regions.length === 0) return createRegionDraft(["Virginia", cluster.replicaCount]);
   const regions = regionsOf(cluster);
-  const own = regionRoundTrips(network, regions).map(({ between: [one, other], roundTrip }): [string, number] => [
-    regionPairKey(regions[one]?.name ?? "", regions[other]?.name ?? ""),
+  const overrides = regionRoundTrips(network, regions).map(({ between: [from, to], roundTrip }): [string, number] => [
+    regionPairKey(regions[from]?.name ?? "", regions[to]?.name ?? ""),
     toMillis(roundTrip),
   ]);
-  const home = regions.find(({ replicas }) => leader !== undefined && replicas.includes(leader)) ?? regions[0];
+  const leaderRegion = regions.find(({ replicas }) => leader !== undefined && replicas.includes(leader)) ?? regions[0];
   return {
     rows: regions.map(({ name, replicas }) => ({ name, replicas: replicas.length })),
-    own: Object.fromEntries(own),
+    own: Object.fromEntries(overrides),
     within: meanRoundTripMs(network.quality),
-    leader: home?.name ?? "",
+    leader: leaderRegion?.name ?? "",
   };
 }
 
@@ -88,14 +88,14 @@ function meanRoundTripMs({ latency }: LinkQuality): number {
 /** The replicas of each region. Client n is beside replica n, so each region gets one of the first replicas. */
 function assignReplicas(rows: readonly RegionRow[], clients: number): readonly (readonly ReplicaId[])[] {
   const ids = replicaIds(countDraftReplicas(rows));
-  const starts = rows.map((_row, at) => countDraftReplicas(rows.slice(0, at)));
-  if (starts.every((start) => start < clients)) {
-    return rows.map(({ replicas }, at) => ids.slice(starts[at], (starts[at] ?? 0) + replicas));
+  const firstIndexes = rows.map((_row, index) => countDraftReplicas(rows.slice(0, index)));
+  if (firstIndexes.every((start) => start < clients)) {
+    return rows.map(({ replicas }, index) => ids.slice(firstIndexes[index], (firstIndexes[index] ?? 0) + replicas));
   }
-  const others = ids.slice(rows.length);
-  return rows.map(({ replicas }, at) => {
-    const start = (starts[at] ?? 0) - at;
-    return [...ids.slice(at, at + 1), ...others.slice(start, start + replicas - 1)];
+  const otherIds = ids.slice(rows.length);
+  return rows.map(({ replicas }, index) => {
+    const start = (firstIndexes[index] ?? 0) - index;
+    return [...ids.slice(index, index + 1), ...otherIds.slice(start, start + replicas - 1)];
   });
 }
 
@@ -105,29 +105,31 @@ function assignReplicas(rows: readonly RegionRow[], clients: number): readonly (
  */
 export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConfig {
   const { rows } = draft;
-  const { seed, cluster, network, ...patched } = createPatchedRun(config, {
+  const { seed, cluster, network, ...patchedConfig } = createPatchedRun(config, {
     replicaCount: rows.length === 0 ? config.cluster.replicaCount : countDraftReplicas(rows),
   }).config;
   const { replicaCount, controller } = cluster;
-  const workload = { ...patched.workload, clients: Math.max(patched.workload.clients, rows.length) };
+  const workload = { ...patchedConfig.workload, clients: Math.max(patchedConfig.workload.clients, rows.length) };
   const { latencyByClass: _, ...quality } = network.quality;
-  const isAsBefore = meanRoundTripMs(quality) === draft.within;
-  const near = isAsBefore ? quality.latency : ({ kind: "constant", value: millis(draft.within / 2) } as const);
-  const latency = rows.length === 0 ? DEFAULT_NETWORK.quality.latency : near;
-  const placed = assignReplicas(rows, workload.clients);
+  const isLatencyUnchanged = meanRoundTripMs(quality) === draft.within;
+  const innerLatency = isLatencyUnchanged
+    ? quality.latency
+    : ({ kind: "constant", value: millis(draft.within / 2) } as const);
+  const latency = rows.length === 0 ? DEFAULT_NETWORK.quality.latency : innerLatency;
+  const replicasByRegion = assignReplicas(rows, workload.clients);
   const file = buildRunConfig({
     format: SCENARIO_FORMAT,
     version: SCENARIO_VERSION,
     cluster: {
       replicas: replicaCount,
-      regions: rows.map(({ name }, at) => ({ name, replicas: (placed[at] ?? []).map(nameOf) })),
+      regions: rows.map(({ name }, index) => ({ name, replicas: (replicasByRegion[index] ?? []).map(nameOf) })),
       controller: cluster.controller && { region: cluster.controller.region },
     },
     network: {
       ...networkForm.write({ ...explicitLinkQuality({ ...quality, latency }), minimumLatency: network.minimumLatency }),
-      regions: listRegionPairs(rows).map(([one, other]) => ({
-        between: [one, other],
-        roundTrip: serializeDuration(millis(getDraftRoundTrip(draft, one, other))),
+      regions: listRegionPairs(rows).map(([from, to]) => ({
+        between: [from, to],
+        roundTrip: serializeDuration(millis(getDraftRoundTrip(draft, from, to))),
       })),
     },
     workload: { clients: workload.clients },
@@ -135,7 +137,7 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
   const { clientTimeout, k } = workload;
   const askAgainAfter = defaultHedgeDelay({ cluster, network: file.network, clientTimeout, k });
   const timings = suggestTimings(file.network, replicaCount);
-  const home = placed[rows.findIndex(({ name }) => name === draft.leader)];
+  const leaderReplicas = replicasByRegion[rows.findIndex(({ name }) => name === draft.leader)];
   return fitController({
     seed,
     cluster: {
@@ -146,7 +148,7 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
         controller: { ...controller, region: undefined, maxLag: later(controller.maxLag, timings.electionTimeout.min) },
       }),
       regions: file.cluster.regions,
-      initialLeader: home?.[0],
+      initialLeader: leaderReplicas?.[0],
     },
     network: file.network,
     // Preserve 0, which disables hedged reads.

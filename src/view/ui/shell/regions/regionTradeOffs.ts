@@ -38,10 +38,10 @@ function estimateInSyncLatency(config: RunConfig, writeQuorum: number): Micros {
 /** Write latency at the leader for each possible W. */
 export function writeLatencyByQuorum(config: RunConfig): readonly QuorumLatency[] {
   const now = replicasToAcknowledge(config.cluster);
-  return replicationDelays(config, leaderOf(config)).map((waits, at) => ({
-    copies: at + 1,
-    waits: hasController(config.cluster) ? estimateInSyncLatency(config, at + 1) : waits,
-    isNow: at + 1 === now,
+  return replicationDelays(config, leaderOf(config)).map((waits, index) => ({
+    copies: index + 1,
+    waits: hasController(config.cluster) ? estimateInSyncLatency(config, index + 1) : waits,
+    isNow: index + 1 === now,
   }));
 }
 
@@ -82,33 +82,35 @@ export function isRiskyRegion({ cluster }: RunConfig, { replicas }: Region): boo
 export function describeRegionOutages(config: RunConfig): string {
   const { regions, controller } = config.cluster;
   const timeout = electionTimeoutOf(config.cluster);
-  const spare = regions.filter((region) => survivesRegionOutage(config, region));
-  const needed = regions.filter((region) => !spare.includes(region));
-  const names = (some: readonly Region[]) => some.map(({ name }) => name);
-  const home = regions.find(({ replicas }) => replicas.includes(leaderOf(config)));
+  const expendable = regions.filter((region) => survivesRegionOutage(config, region));
+  const essential = regions.filter((region) => !expendable.includes(region));
+  const names = (list: readonly Region[]) => list.map(({ name }) => name);
+  const leaderRegion = regions.find(({ replicas }) => replicas.includes(leaderOf(config)));
   const sentences: string[] = [];
-  if (spare.length > 0) {
-    const who = spare.length === 1 ? formatList(names(spare)) : `Any one of ${formatList(names(spare))}`;
-    sentences.push(`${who} can fail without stopping writes${controller ? " for good" : ""}.`);
+  if (expendable.length > 0) {
+    const subject =
+      expendable.length === 1 ? formatList(names(expendable)) : `Any one of ${formatList(names(expendable))}`;
+    sentences.push(`${subject} can fail without stopping writes${controller ? " for good" : ""}.`);
   }
-  if (needed.length > 0) sentences.push(`Without ${formatList(names(needed), "or")}, no write can be acknowledged.`);
-  if (home !== undefined && spare.includes(home) && timeout !== undefined) {
+  if (essential.length > 0)
+    sentences.push(`Without ${formatList(names(essential), "or")}, no write can be acknowledged.`);
+  if (leaderRegion !== undefined && expendable.includes(leaderRegion) && timeout !== undefined) {
     sentences.push(
-      `If ${home.name} fails, a new leader must be elected first. The election starts ${formatDuration(timeout.min)} to ${formatDuration(timeout.max)} later.`,
+      `If ${leaderRegion.name} fails, a new leader must be elected first. The election starts ${formatDuration(timeout.min)} to ${formatDuration(timeout.max)} later.`,
     );
   }
-  if (home !== undefined && spare.includes(home) && isRiskyRegion(config, home))
-    sentences.push(`Recent writes may be lost if ${home.name} fails.`);
+  if (leaderRegion !== undefined && expendable.includes(leaderRegion) && isRiskyRegion(config, leaderRegion))
+    sentences.push(`Recent writes may be lost if ${leaderRegion.name} fails.`);
   if (controller !== undefined) {
     const { zones } = listSinglePointsOfFailure(config);
-    const place =
+    const controllerNote =
       controller.members === undefined
         ? "is outside the regions"
         : zones.length === 0
           ? "keeps its majority without any one region"
           : `loses its majority without ${formatList(zones, "or")}`;
     sentences.push(
-      `The controller ${place}, and gives up on a silent replica after ${formatDuration(silenceLimitOf(controller))}.`,
+      `The controller ${controllerNote}, and gives up on a silent replica after ${formatDuration(silenceLimitOf(controller))}.`,
     );
     if (controller.client === "sticky")
       sentences.push("Sticky clients stay with a silent leader, even after a failover.");

@@ -57,12 +57,12 @@ function useSavedRuns() {
 type Change = ReturnType<typeof useSavedRuns>["change"];
 
 function SaveForm({ change }: { readonly change: Change }) {
-  const usual = useView(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
-  const [name, setName] = useState(usual);
+  const defaultName = useView(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
+  const [name, setName] = useState(defaultName);
   const save = (event: FormEvent) => {
     event.preventDefault();
-    const said = name.trim();
-    if (said !== "") void change((saver) => saver.saveAs(said));
+    const trimmedName = name.trim();
+    if (trimmedName !== "") void change((saver) => saver.saveAs(trimmedName));
   };
   return (
     <form className="line ends" onSubmit={save}>
@@ -76,10 +76,10 @@ function SaveForm({ change }: { readonly change: Change }) {
 }
 
 function describeRun({ kind, name, seed, actions, at, savedAt }: StoredRunSummary): string {
-  const when = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
-  const seeded = name === `Seed ${seed}` ? "" : `seed ${seed}, `;
-  const kept = kind === "auto" ? "autosaved" : "saved";
-  return `${seeded}${plural(actions, "action")}, at ${formatElapsed(at)}, ${kept} ${when}`;
+  const dateText = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+  const seedText = name === `Seed ${seed}` ? "" : `seed ${seed}, `;
+  const verb = kind === "auto" ? "autosaved" : "saved";
+  return `${seedText}${plural(actions, "action")}, at ${formatElapsed(at)}, ${verb} ${dateText}`;
 }
 
 interface RunItemProps {

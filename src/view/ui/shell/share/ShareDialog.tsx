@@ -23,7 +23,7 @@ import { chooseQrTarget, chooseShareTarget } from "./shareTarget.ts";
 const HTML_ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;", ">": "&gt;" };
 
 function escapeHtml(text: string): string {
-  return text.replace(/[&"<>]/g, (sign) => HTML_ENTITIES[sign] ?? sign);
+  return text.replace(/[&"<>]/g, (character) => HTML_ENTITIES[character] ?? character);
 }
 
 /** Returns an iframe tag that embeds the run or lesson at `address`. */
@@ -78,42 +78,42 @@ function TerminalCommands({ hash }: { readonly hash: string | undefined }) {
   );
 }
 
-interface Shared {
+interface SharedRun {
   readonly content: RunContent;
   /** The part of the link from "#" on. */
   readonly fragment: string;
 }
 
 /** The open run as it is shared, or the reason why that is impossible. */
-type Sharing = Shared | { readonly problem: string };
+type ShareResult = SharedRun | { readonly problem: string };
 
 /** Pauses the run while the dialog is open and serializes it. Starts again if the run is replaced. */
-function useShareableRun(): Sharing | undefined {
+function useShareableRun(): ShareResult | undefined {
   const services = useServices();
   const runId = useView((state) => state.runId);
-  const [last, setLast] = useState<{ readonly of: typeof runId; readonly sharing: Sharing }>();
+  const [last, setLast] = useState<{ readonly of: typeof runId; readonly sharing: ShareResult }>();
   useEffect(() => {
-    const setSharing = (sharing: Sharing) => setLast({ of: runId, sharing });
-    let plays = false;
-    let isOver = false;
+    const setSharing = (result: ShareResult) => setLast({ of: runId, sharing: result });
+    let shouldResume = false;
+    let isCancelled = false;
     const prepare = async () => {
       const { content, wasPlaying } = await pauseAndCaptureRun(services);
-      plays = wasPlaying;
-      if (isOver) {
-        if (plays) await services.session.play();
+      shouldResume = wasPlaying;
+      if (isCancelled) {
+        if (shouldResume) await services.session.play();
         return;
       }
       // The link opens a paused run.
-      const resting = contentToShare({ ...content, playing: false });
-      if (!roundTripsExactly(resting)) throw new Error("Part of this run cannot be exported exactly.");
-      setSharing({ content: resting, fragment: `#${linkFragment(resting)}` });
+      const pausedContent = contentToShare({ ...content, playing: false });
+      if (!roundTripsExactly(pausedContent)) throw new Error("Part of this run cannot be exported exactly.");
+      setSharing({ content: pausedContent, fragment: `#${linkFragment(pausedContent)}` });
     };
     prepare().catch((error: unknown) => {
-      if (!isOver) setSharing({ problem: errorMessage(error) });
+      if (!isCancelled) setSharing({ problem: errorMessage(error) });
     });
     return () => {
-      isOver = true;
-      if (plays) void services.session.play();
+      isCancelled = true;
+      if (shouldResume) void services.session.play();
     };
   }, [services, runId]);
   return last?.of === runId ? last.sharing : undefined;
@@ -121,49 +121,51 @@ function useShareableRun(): Sharing | undefined {
 
 /** Shares the run at its current time as a link, iframe, QR code, file or image. */
 export default function ShareDialog() {
-  const shared = useShareableRun();
+  const shareResult = useShareableRun();
   const scenario = useView((state) => state.scenario);
   const isOpening = useView((state) => state.opening !== undefined);
   const [page, setPage] = useState(getPageUrl);
-  if (shared === undefined || "problem" in shared) {
-    const waiting = isOpening
+  if (shareResult === undefined || "problem" in shareResult) {
+    const waitingText = isOpening
       ? "This run is still loading. The link will appear when it is ready."
       : "Creating the link…";
     return (
       <DialogFrame title="Share this moment">
-        <p role="status">{shared === undefined ? waiting : `This run cannot be shared: ${shared.problem}`}</p>
+        <p role="status">
+          {shareResult === undefined ? waitingText : `This run cannot be shared: ${shareResult.problem}`}
+        </p>
       </DialogFrame>
     );
   }
-  const { content, fragment } = shared;
-  const framed = chooseShareTarget(fragment, scenario);
+  const { content, fragment } = shareResult;
+  const embedTarget = chooseShareTarget(fragment, scenario);
   const isFile = new URL(page).protocol === "file:";
-  const forPhones = chooseQrTarget(content, scenario, MAX_QR_URL_LENGTH - page.length);
+  const qrTarget = chooseQrTarget(content, scenario, MAX_QR_URL_LENGTH - page.length);
   return (
     <DialogFrame
       title="Share this moment"
-      description={`The link${framed.isLesson ? " to this moment" : ""} opens the run exactly as it is at ${formatClock(content.place.at)}, ready to continue.`}
+      description={`The link${embedTarget.isLesson ? " to this moment" : ""} opens the run exactly as it is at ${formatClock(content.place.at)}, ready to continue.`}
       wide
     >
-      {framed.isLesson ? (
+      {embedTarget.isLesson ? (
         <LinkField
-          address={`${page}${framed.rest}`}
+          address={`${page}${embedTarget.rest}`}
           label={`Link to the ${scenario?.puzzle === undefined ? "lesson" : "puzzle"}`}
-          note={`It opens ${framed.opens}.`}
+          note={`It opens ${embedTarget.opens}.`}
         />
       ) : null}
       <LinkField
         address={`${page}${fragment}`}
-        label={framed.isLesson ? "Link to this moment" : "Link"}
+        label={embedTarget.isLesson ? "Link to this moment" : "Link"}
         note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
-        isMain={!framed.isLesson}
+        isMain={!embedTarget.isLesson}
       />
       <DatasetNote dataset={content.inputs.config.workload.dataset} />
       <div className="columns rows gap-4 tops">
-        <ShareQrCode page={page} onPage={setPage} target={forPhones} />
+        <ShareQrCode page={page} onPage={setPage} target={qrTarget} />
         <div className="rows gap-3">
           {isFile ? null : (
-            <EmbedField address={`${page}${framed.rest}`} title={scenario?.title} opens={framed.opens} />
+            <EmbedField address={`${page}${embedTarget.rest}`} title={scenario?.title} opens={embedTarget.opens} />
           )}
           <DownloadButtons content={content} page={page} />
           <p className="note">The file is a scenario. Drop it on this page to open it.</p>

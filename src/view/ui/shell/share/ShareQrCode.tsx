@@ -21,12 +21,12 @@ interface CodeProps {
 /** The QR code on the whole screen, which also closes when the browser leaves its full-screen mode. */
 function FullscreenCode({ code, address, onClose }: CodeProps & { readonly onClose: () => void }) {
   useEffect(() => {
-    const hadScreen = document.fullscreenElement != null;
-    if (!hadScreen) enterFullscreen();
+    const wasFullscreen = document.fullscreenElement != null;
+    if (!wasFullscreen) enterFullscreen();
     const stop = onFullscreenExit(onClose);
     return () => {
       stop();
-      if (!hadScreen) void leaveFullscreen();
+      if (!wasFullscreen) void leaveFullscreen();
     };
   }, [onClose]);
   return (
@@ -68,7 +68,7 @@ function Code({ code, address, takesFocus }: CodeProps & { readonly takesFocus: 
 }
 
 function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage">) {
-  const [typed, setTyped] = useState("");
+  const [typedText, setTypedText] = useState("");
   const [problem, setProblem] = useState<string>();
   return (
     <form
@@ -76,9 +76,9 @@ function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        const found = parsePublicUrl(typed);
-        if ("problem" in found) setProblem(found.problem);
-        else onPage(found.page);
+        const parsedUrl = parsePublicUrl(typedText);
+        if ("problem" in parsedUrl) setProblem(parsedUrl.problem);
+        else onPage(parsedUrl.page);
       }}
     >
       <p>
@@ -91,9 +91,9 @@ function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage
         inputMode="url"
         spellCheck={false}
         placeholder="http://192.168.1.20:4173/"
-        value={typed}
+        value={typedText}
         onText={(text) => {
-          setTyped(text);
+          setTypedText(text);
           setProblem(undefined);
         }}
       />

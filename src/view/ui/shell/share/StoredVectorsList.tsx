@@ -13,13 +13,13 @@ interface VectorsItemProps {
 
 function VectorsItem({ vectors, onDelete }: VectorsItemProps) {
   const { file, rows, dimension, savedAt } = vectors;
-  const when = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+  const dateText = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
   return (
     <li className="row wrap apart line-below pad-y-2">
       <div className="spreads narrow">
         <p className="strong breaks">{file}</p>
         <p className="note">
-          {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {when}
+          {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {dateText}
         </p>
       </div>
       <DeleteButton what={`the vectors from ${file}`} onDelete={onDelete} />
@@ -29,17 +29,17 @@ function VectorsItem({ vectors, onDelete }: VectorsItemProps) {
 
 /** Lists the imported vector files saved in this browser, with buttons to delete them. */
 export function StoredVectorsList() {
-  const [kept, setKept] = useState<readonly VectorTableMetadata[]>([]);
-  const refresh = () => void listStoredVectors().then(setKept);
+  const [tables, setTables] = useState<readonly VectorTableMetadata[]>([]);
+  const refresh = () => void listStoredVectors().then(setTables);
   useEffect(refresh, []);
-  if (kept.length === 0) return null;
+  if (tables.length === 0) return null;
   return (
     <Section title="Imported vectors">
       <p className="note">
         These are stored in this browser. If you delete them, runs that use them will ask for the file again.
       </p>
       <ul className="line-above" aria-label="Imported vectors">
-        {kept.map((vectors) => (
+        {tables.map((vectors) => (
           <VectorsItem
             key={vectors.digest}
             vectors={vectors}

@@ -26,8 +26,8 @@ export async function openFile(services: AppServices, file: File): Promise<void>
     const { notify, openDialog, dialog } = services.store.getState();
     const bytes = file.size <= MAX_SCENARIO_BYTES ? new Uint8Array(await file.arrayBuffer()) : undefined;
     if (bytes === undefined || !looksLikeScenario(bytes)) {
-      const waiting = dialog?.kind === "load" ? dialog.request : undefined;
-      return openDialog({ kind: "load", request: { ...waiting, from: file } });
+      const pendingImport = dialog?.kind === "load" ? dialog.request : undefined;
+      return openDialog({ kind: "load", request: { ...pendingImport, from: file } });
     }
     const text = decodeTextFile(bytes);
     if (!text.ok) return notify(`“${file.name}” cannot be opened: ${text.problem}.`);
@@ -39,7 +39,7 @@ export async function openFile(services: AppServices, file: File): Promise<void>
 export function installFileDrop(services: AppServices): () => void {
   const root = document.documentElement;
   const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes("Files") === true;
-  const over = (event: DragEvent) => {
+  const onDragOver = (event: DragEvent) => {
     if (!hasFiles(event)) return;
     event.preventDefault();
     root.dataset.dropping = "";
@@ -54,10 +54,10 @@ export function installFileDrop(services: AppServices): () => void {
     const file = event.dataTransfer?.files[0];
     if (file !== undefined) void openFile(services, file);
   };
-  const ending = new AbortController();
-  const { signal } = ending;
-  window.addEventListener("dragover", over, { signal });
+  const lifetime = new AbortController();
+  const { signal } = lifetime;
+  window.addEventListener("dragover", onDragOver, { signal });
   window.addEventListener("dragleave", leave, { signal });
   window.addEventListener("drop", drop, { signal });
-  return () => ending.abort();
+  return () => lifetime.abort();
 }

@@ -18,10 +18,10 @@ export async function openSavedRun(
     if (isNew) await saver.autosave();
     const isOpen = await saver.whileOpening(async () => {
       if (isNew) await saver.renew();
-      const opened = await openRunContent(services, content, isNew);
+      const openedRun = await openRunContent(services, content, isNew);
       // The stored run must not be overwritten by the autosave of the run that stays open.
-      if (!opened.isOpen && !isNew) await saver.renew();
-      return opened.isOpen;
+      if (!openedRun.isOpen && !isNew) await saver.renew();
+      return openedRun.isOpen;
     });
     if (isOpen && isNew) notify(`Opened “${name}”. Your previous run was saved.`, "undo");
   } catch (error) {

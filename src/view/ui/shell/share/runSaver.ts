@@ -58,9 +58,9 @@ export class MissingVectorsError extends Error {
   override readonly name = "MissingVectorsError";
   readonly wanted: RequiredDataset;
 
-  constructor(message: string, wanted: RequiredDataset) {
+  constructor(message: string, requiredDataset: RequiredDataset) {
     super(message);
-    this.wanted = wanted;
+    this.wanted = requiredDataset;
   }
 }
 
@@ -84,18 +84,18 @@ export class RunSaver {
   /** Id of the autosave to which this tab writes the open run. */
   #tab: string;
   /** The last written text, so that a paused run is written only once. */
-  #written = "";
+  #lastText = "";
   #last: LastWritten | undefined;
   /** The frame and the view state at the start of the last autosave. */
   #savedFrom: { readonly frame: Frame; readonly state: ViewState } | undefined;
   /** The reason why the open run cannot be saved. */
   #saveError: string | undefined;
   /** The autosave in progress, if any. */
-  #writing: Promise<void> | undefined;
+  #pendingWrite: Promise<void> | undefined;
   /** Number of runs that are being opened. Meanwhile the open run may not match the id of its autosave. */
   #openings = 0;
   #hasRequestedPersistence = false;
-  readonly #stopping = new AbortController();
+  readonly #lifetime = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   private constructor(services: AppServices, platform: RunSaverPlatform, runs: RunStorage, tab: string) {
@@ -105,10 +105,14 @@ export class RunSaver {
     this.#tab = tab;
   }
 
-  /** With `resume`, the tab continues its previous autosave. Otherwise it starts a new one. */
-  static async open(services: AppServices, resume: boolean, platform = createBrowserPlatform()): Promise<RunSaver> {
+  /** With `shouldResume`, the tab continues its previous autosave. Otherwise it starts a new one. */
+  static async open(
+    services: AppServices,
+    shouldResume: boolean,
+    platform = createBrowserPlatform(),
+  ): Promise<RunSaver> {
     const runs = await RunStorage.open(undefined, async () => (await dropStoredTrials()) || dropOldestVectors());
-    return new RunSaver(services, platform, runs, await claimTabId(platform, resume));
+    return new RunSaver(services, platform, runs, await claimTabId(platform, shouldResume));
   }
 
   get tab(): string {
@@ -122,7 +126,7 @@ export class RunSaver {
   /** Switches to a new autosave id, leaving the current autosave untouched. */
   async renew(): Promise<void> {
     this.#tab = await claimTabId(this.#platform, false);
-    this.#written = "";
+    this.#lastText = "";
     this.#last = undefined;
   }
 
@@ -130,53 +134,53 @@ export class RunSaver {
   goOnWith(id: string): void {
     this.#tab = id;
     storeTabId(this.#platform.storage, id);
-    this.#written = "";
+    this.#lastText = "";
     this.#last = undefined;
   }
 
   /** Starts autosaves, which continue until {@link stop}. */
   start(): void {
-    const { signal } = this.#stopping;
-    const again = async () => {
+    const { signal } = this.#lifetime;
+    const saveIfStale = async () => {
       if (!this.#isUpToDate()) await this.autosave();
-      if (!signal.aborted) this.#timer = setTimeout(() => void again(), AUTOSAVE_INTERVAL_MS);
+      if (!signal.aborted) this.#timer = setTimeout(() => void saveIfStale(), AUTOSAVE_INTERVAL_MS);
     };
     document.addEventListener("visibilitychange", () => void this.autosave(), { signal });
-    void again();
+    void saveIfStale();
   }
 
   /** True if nothing has changed since the last autosave, so that an idle page need not ask the session again. */
   #isUpToDate(): boolean {
     const { frames, store } = this.#services;
-    const saved = this.#savedFrom;
-    if (saved === undefined || this.#written === "" || this.#saveError !== undefined) return false;
-    return saved.frame === frames.latest && saved.state === store.getState();
+    const savedSource = this.#savedFrom;
+    if (savedSource === undefined || this.#lastText === "" || this.#saveError !== undefined) return false;
+    return savedSource.frame === frames.latest && savedSource.state === store.getState();
   }
 
   /** Stops autosaving permanently. Only tests need this, because their worker goes on to run other files. */
   stop(): void {
-    this.#stopping.abort();
+    this.#lifetime.abort();
     clearTimeout(this.#timer);
   }
 
   /** Writes the open run if it has changed, but not while a run is being computed or replaced. */
   async autosave(): Promise<void> {
     // An unfinished autosave may be older than the state to save.
-    while (this.#writing !== undefined) await this.#writing;
+    while (this.#pendingWrite !== undefined) await this.#pendingWrite;
     const { frames, store } = this.#services;
     if (this.#openings > 0 || frames.latest === undefined || frames.latest.opening !== undefined) return;
     // Do not save while the run is rewound to a violation, because that is not the user's real position.
     if (store.getState().shownViolation !== undefined) return;
     this.#savedFrom = { frame: frames.latest, state: store.getState() };
-    this.#writing = this.#save();
-    await this.#writing;
+    this.#pendingWrite = this.#save();
+    await this.#pendingWrite;
   }
 
   /** Suspends autosaves while `open` switches the run and its id, so that neither run overwrites the other. */
   async whileOpening<Result>(open: () => Promise<Result>): Promise<Result> {
     this.#openings += 1;
     try {
-      await this.#writing;
+      await this.#pendingWrite;
       return await open();
     } finally {
       this.#openings -= 1;
@@ -197,7 +201,7 @@ export class RunSaver {
       if (this.#saveError === undefined) store.getState().notify(complaint);
       this.#saveError = complaint;
     } finally {
-      this.#writing = undefined;
+      this.#pendingWrite = undefined;
     }
   }
 
@@ -216,9 +220,9 @@ export class RunSaver {
     if (this.#last?.isTouched === true && this.#last.config !== config) await this.renew();
     else if (isLesson && this.#last?.own !== undefined) await this.runs.put(createPreLessonBackup(this.#last.own));
     const run = this.#toStoredRun(this.#tab, "auto", getAutosaveName(this.#services), content);
-    if (run.text === this.#written) return;
+    if (run.text === this.#lastText) return;
     await this.runs.put(run);
-    this.#written = run.text;
+    this.#lastText = run.text;
     this.#last = { config, isTouched: run.actions > 0 || content.branches.length > 0, own: isLesson ? undefined : run };
   }
 
@@ -256,23 +260,23 @@ export class RunSaver {
   async read(id: string): Promise<RunContent> {
     const run = await this.runs.get(id);
     if (run === undefined) throw new Error("That run is no longer saved.");
-    const read = parseRunDocument(run.text);
-    if (read.ok) return read.content;
-    if (read.wanted !== undefined) throw new MissingVectorsError(read.problem, read.wanted);
-    throw new Error(`That run cannot be opened. ${read.problem}`);
+    const parsed = parseRunDocument(run.text);
+    if (parsed.ok) return parsed.content;
+    if (parsed.wanted !== undefined) throw new MissingVectorsError(parsed.problem, parsed.wanted);
+    throw new Error(`That run cannot be opened. ${parsed.problem}`);
   }
 }
 
-const savers = new WeakMap<AppServices, Promise<RunSaver>>();
+const saverByServices = new WeakMap<AppServices, Promise<RunSaver>>();
 
 /** Returns the page's single `RunSaver`, creating it on the first call. */
-export function getRunSaver(services: AppServices, resume = true): Promise<RunSaver> {
-  let saver = savers.get(services);
+export function getRunSaver(services: AppServices, shouldResume = true): Promise<RunSaver> {
+  let saver = saverByServices.get(services);
   if (saver === undefined) {
-    saver = RunSaver.open(services, resume);
-    savers.set(services, saver);
+    saver = RunSaver.open(services, shouldResume);
+    saverByServices.set(services, saver);
     // Do not cache a failure, because the user may allow storage later.
-    saver.catch(() => savers.delete(services));
+    saver.catch(() => saverByServices.delete(services));
   }
   return saver;
 }

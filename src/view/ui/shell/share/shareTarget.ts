@@ -20,10 +20,10 @@ function tryParseUrl(text: string): URL | undefined {
 }
 
 /** Normalizes a typed URL, or says why phones could not use it. */
-export function parsePublicUrl(typed: string): { readonly page: string } | { readonly problem: string } {
-  const text = typed.trim();
-  const whole = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `http://${text}`;
-  const address = /\s/.test(text) ? undefined : tryParseUrl(whole);
+export function parsePublicUrl(typedText: string): { readonly page: string } | { readonly problem: string } {
+  const text = typedText.trim();
+  const absoluteUrl = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `http://${text}`;
+  const address = /\s/.test(text) ? undefined : tryParseUrl(absoluteUrl);
   if (address === undefined || !/^https?:$/.test(address.protocol)) {
     return { problem: "Enter a web address, such as http://192.168.1.20:4173/." };
   }
@@ -43,11 +43,11 @@ export function buildBuiltInQuery(scenario: LoadedScenario | undefined): string 
   const { name, inputs } = scenario;
   const lesson = loadBuiltInLesson(name);
   const builtIn = loadBuiltInScenario(name);
-  const known = "problem" in lesson ? (builtIn.ok ? builtIn.value : undefined) : lesson;
-  if (known === undefined) return undefined;
-  const query = new URLSearchParams({ [known === lesson ? "lesson" : "scenario"]: name });
+  const knownLesson = "problem" in lesson ? (builtIn.ok ? builtIn.value : undefined) : lesson;
+  if (knownLesson === undefined) return undefined;
+  const query = new URLSearchParams({ [knownLesson === lesson ? "lesson" : "scenario"]: name });
   const { seed } = inputs.config;
-  if (seed !== known.inputs.config.seed) query.set("seed", String(seed));
+  if (seed !== knownLesson.inputs.config.seed) query.set("seed", String(seed));
   return `?${query}`;
 }
 
@@ -75,14 +75,14 @@ export function chooseShareTarget(
   scenario: LoadedScenario | undefined,
   maxLength = Number.POSITIVE_INFINITY,
 ): ShareTarget {
-  const moment = { rest: fragment, opens: "this moment of the run", isLesson: false };
-  if (scenario === undefined) return moment;
+  const momentTarget = { rest: fragment, opens: "this moment of the run", isLesson: false };
+  if (scenario === undefined) return momentTarget;
   const { lesson, title } = scenario;
   if (isLoadedPuzzle(scenario))
     return { rest: buildPuzzleLink(scenario), opens: `“${title}”, unsolved`, isLesson: true };
-  if (lesson === undefined && fragment.length <= maxLength) return moment;
+  if (lesson === undefined && fragment.length <= maxLength) return momentTarget;
   const rest = buildBuiltInQuery(scenario) ?? (lesson && lessonFragment(scenario, lesson));
-  return rest === undefined ? moment : { rest, opens: `“${title}” from the beginning`, isLesson: true };
+  return rest === undefined ? momentTarget : { rest, opens: `“${title}” from the beginning`, isLesson: true };
 }
 
 /** Like {@link chooseShareTarget}, but leaves out the search if only that makes the link too long for a QR code. */
@@ -91,11 +91,12 @@ export function chooseQrTarget(
   scenario: LoadedScenario | undefined,
   maxLength: number,
 ): ShareTarget {
-  const whole = `#${linkFragment(content)}`;
-  const { search, ...others } = content.selected ?? {};
-  if (whole.length <= maxLength || search === undefined) return chooseShareTarget(whole, scenario, maxLength);
-  const selected = Object.values(others).some((value) => value !== undefined) ? others : undefined;
+  const fullFragment = `#${linkFragment(content)}`;
+  const { search, ...otherSelection } = content.selected ?? {};
+  if (fullFragment.length <= maxLength || search === undefined)
+    return chooseShareTarget(fullFragment, scenario, maxLength);
+  const selected = Object.values(otherSelection).some((value) => value !== undefined) ? otherSelection : undefined;
   const short = `#${linkFragment({ ...content, selected })}`;
-  const target = chooseShareTarget(short.length <= maxLength ? short : whole, scenario, maxLength);
+  const target = chooseShareTarget(short.length <= maxLength ? short : fullFragment, scenario, maxLength);
   return target.rest === short ? { ...target, opens: `${target.opens}, but has no room for your search` } : target;
 }

@@ -76,10 +76,10 @@ export function parseUrlQuery(query: string): UrlRequest | undefined {
   if (isFile(name)) return { kind: "file", name, seed };
   const puzzle = loadBuiltInPuzzle(name, seed);
   if (puzzle !== undefined) return { kind: "builtIn", scenario: withFriendScore(puzzle, parameters.get(SOLVED_PARAM)) };
-  const found = loadBuiltInScenario(name, seed);
-  return found.ok
-    ? { kind: "builtIn", scenario: builtInToLoadedScenario(found.value) }
-    : { kind: "wrong", problem: found.problem };
+  const result = loadBuiltInScenario(name, seed);
+  return result.ok
+    ? { kind: "builtIn", scenario: builtInToLoadedScenario(result.value) }
+    : { kind: "wrong", problem: result.problem };
 }
 
 /** Fetches a scenario file from this origin. */
@@ -124,11 +124,11 @@ export async function resolveRequestedRun(request: UrlRequest | undefined): Prom
   if (request?.kind !== "file") return undefined;
   const { name, seed } = request;
   const text = await fetchScenario(name);
-  const found = typeof text === "string" ? parseScenarioRun(text, name, { seed }) : text;
+  const result = typeof text === "string" ? parseScenarioRun(text, name, { seed }) : text;
   // `openFromUrlQuery` opens lessons later, once the page has loaded.
-  return "problem" in found || found.lesson !== undefined
+  return "problem" in result || result.lesson !== undefined
     ? undefined
-    : { ...requestScenarioRun(found), warning: found.warning };
+    : { ...requestScenarioRun(result), warning: result.warning };
 }
 
 /** Opens whatever the query string requests. Undo returns to the previous run. */

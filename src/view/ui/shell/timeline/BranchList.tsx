@@ -65,7 +65,7 @@ export function BranchList({ onGo }: { readonly onGo: () => void }) {
   const services = useServices();
   const branches = useView((state) => state.branches);
   const current = useView((state) => state.currentBranch);
-  const go = (branch: Branch) => {
+  const switchTo = (branch: Branch) => {
     onGo();
     void switchBranch(services, branch);
   };
@@ -74,7 +74,7 @@ export function BranchList({ onGo }: { readonly onGo: () => void }) {
       <ul>
         <BranchRow branch={current} onGo={undefined} />
         {branches.toReversed().map((branch) => (
-          <BranchRow key={branch.id} branch={branch} onGo={() => go(branch)} />
+          <BranchRow key={branch.id} branch={branch} onGo={() => switchTo(branch)} />
         ))}
       </ul>
       <p className="note line-above pad-y-2">

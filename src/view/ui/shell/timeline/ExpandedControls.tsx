@@ -13,12 +13,12 @@ const BranchPopup = lazyPopup("The branch list", () => import("./BranchPopup.tsx
 
 /** The button that opens the list of the run's branches. It shows their number when there are several. */
 function Branches() {
-  const others = useView((state) => state.branches.length);
+  const branchCount = useView((state) => state.branches.length);
   const current = useView((state) => state.currentBranch.name);
-  const name = others === 0 ? `Branches: ${current}` : `Branches: ${current}, ${others + 1} in total`;
+  const name = branchCount === 0 ? `Branches: ${current}` : `Branches: ${current}, ${branchCount + 1} in total`;
   return (
     <PopupButton kind="quiet" name={name} opens="dialog" popup={BranchPopup}>
-      <span className="time-branches relative" data-count={others === 0 ? undefined : others + 1}>
+      <span className="time-branches relative" data-count={branchCount === 0 ? undefined : branchCount + 1}>
         Branches
       </span>
     </PopupButton>

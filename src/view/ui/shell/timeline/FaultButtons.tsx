@@ -30,7 +30,7 @@ const KILL_LABELS = { leader: "Kill the leader", replica: "Kill a replica", mach
 
 /** During a partition, the partition button becomes a heal button. */
 export function FaultButtons({ isShort }: { readonly isShort: boolean }) {
-  const isCut = useView((state) => state.cuts.length > 0);
+  const isPartitioned = useView((state) => state.cuts.length > 0);
   const target = useView((state) => {
     if (isShardOverview(state)) return "machine";
     return state.config === undefined || hasLeader(state.config.cluster) ? "leader" : "replica";
@@ -38,7 +38,7 @@ export function FaultButtons({ isShort }: { readonly isShort: boolean }) {
   return (
     <>
       <FaultButton id="killLeader">{isShort ? `Kill ${target}` : KILL_LABELS[target]}</FaultButton>
-      {isCut ? (
+      {isPartitioned ? (
         <FaultButton id="heal" name="Heal the network">
           Heal
         </FaultButton>

@@ -30,17 +30,17 @@ export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axi
   const { wholeQueue } = useView(axisKindOf);
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
-  const whyNoTable = useUnsupportedReason("valueTable");
-  const isLow = useMediaQuery(SHORT_VIEWPORT);
+  const unsupportedReason = useUnsupportedReason("valueTable");
+  const isShortViewport = useMediaQuery(SHORT_VIEWPORT);
   const { showLane } = axis.getState();
   return (
     <PopupMenu {...props}>
       <Menu.Group>
         <Menu.GroupLabel className="menu-heading">
-          {isLow ? "Lanes (shown in a taller window)" : "Lanes"}
+          {isShortViewport ? "Lanes (shown in a taller window)" : "Lanes"}
         </Menu.GroupLabel>
         {AVAILABLE_LANES[kind].map((lane) => (
-          <CheckItem key={lane} checked={lanes.includes(lane)} onChange={(shown) => showLane(lane, shown)}>
+          <CheckItem key={lane} checked={lanes.includes(lane)} onChange={(isVisible) => showLane(lane, isVisible)}>
             {lane === "queue" ? wholeQueue : NAMES[lane]}
           </CheckItem>
         ))}
@@ -48,10 +48,10 @@ export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axi
       <Menu.Separator className="menu-line" />
       <Menu.Item
         className="menu-item"
-        disabled={whyNoTable !== undefined}
+        disabled={unsupportedReason !== undefined}
         onClick={() => openDialog({ kind: "values" })}
       >
-        <MenuItemLabel name="Values as a table…" note={whyNoTable} />
+        <MenuItemLabel name="Values as a table…" note={unsupportedReason} />
       </Menu.Item>
       <Menu.Item className="menu-item" onClick={() => saveSeries(store.getState(), "csv")}>
         Export as CSV

@@ -14,7 +14,7 @@ function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
   const { store } = useServices();
   const [rows] = useState(() => sampleLaneValues(store.getState()));
   const kind = useView(axisKindOf);
-  const kept = kind.keepsWrites ? ["Hints"] : [];
+  const hintColumns = kind.keepsWrites ? ["Hints"] : [];
   return (
     <DialogFrame
       title={shard === undefined ? "Timeline values" : `Timeline values of shard ${shardName(shard)}`}
@@ -25,23 +25,32 @@ function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
         <table className="facts small wide unbroken to-right">
           <thead>
             <tr>
-              {["Time", kind.band, "Lag", kind.queue, ...kept, "Recall", "Last write", "p50", "p99", "Available"].map(
-                (name) => (
-                  <th key={name} scope="col">
-                    {name}
-                  </th>
-                ),
-              )}
+              {[
+                "Time",
+                kind.band,
+                "Lag",
+                kind.queue,
+                ...hintColumns,
+                "Recall",
+                "Last write",
+                "p50",
+                "p99",
+                "Available",
+              ].map((name) => (
+                <th key={name} scope="col">
+                  {name}
+                </th>
+              ))}
             </tr>
           </thead>
           <tbody>
-            {rows.map((reading) => {
-              const { at, bucket } = reading;
-              const texts = formatLaneValues(reading);
+            {rows.map((values) => {
+              const { at, bucket } = values;
+              const texts = formatLaneValues(values);
               return (
                 <tr key={at}>
                   <th scope="row">{formatClock(at)}</th>
-                  <td>{kind.bandText(reading)}</td>
+                  <td>{kind.bandText(values)}</td>
                   <td>{formatValueWithReplica(texts.lag)}</td>
                   <td>{formatValueWithReplica(texts.queue)}</td>
                   {kind.keepsWrites ? <td>{formatValueWithReplica(texts.kept)}</td> : null}

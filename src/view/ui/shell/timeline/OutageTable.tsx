@@ -12,12 +12,12 @@ export function OutageTable({ maxRows }: { readonly maxRows: number }) {
   const rows = (isSharded ? byShard : [overall])
     .flatMap((outages, shard) => outages.map((outage) => ({ shard, ...outage })))
     .sort((a, b) => a.from - b.from);
-  const hidden = omitted + Math.max(0, rows.length - maxRows);
+  const hiddenCount = omitted + Math.max(0, rows.length - maxRows);
   return (
     <table>
       <caption>
         {rows.every(({ isSlow }) => isSlow) ? "Slow writes" : "Write outages"}
-        {hidden === 0 ? "" : ` (${describeOmittedOutages(hidden)})`}
+        {hiddenCount === 0 ? "" : ` (${describeOmittedOutages(hiddenCount)})`}
       </caption>
       <thead>
         <tr>

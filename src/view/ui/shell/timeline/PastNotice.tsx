@@ -10,9 +10,9 @@ import { useView } from "../../shared/hooks/appContext.ts";
 
 export function PastNotice(): ReactNode {
   const { isAllowed: isPast, perform } = useAction("backToNow");
-  const isOffered = useView((state) => !isLessonOpen(state));
+  const isAvailable = useView((state) => !isLessonOpen(state));
   const distance = useView(({ travelled, virtualNow }) => travelled.end - virtualNow);
-  if (!isPast || !isOffered) return null;
+  if (!isPast || !isAvailable) return null;
   return (
     <div className="foot-past row apart small pad-x-2">
       <p className="strong digits">You are {formatDuration(micros(distance))} in the past.</p>

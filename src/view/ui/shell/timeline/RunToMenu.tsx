@@ -19,9 +19,9 @@ export default function RunToMenu(props: PopupProps) {
   const inapplicable = useView(selectHasController) ? "election" : "decision";
   return (
     <PopupMenu {...props} align="start">
-      {SEEKABLE_EVENTS.filter((what) => what !== inapplicable).map((what) => (
-        <Menu.Item key={what} className="menu-item" onClick={() => void runToNextEvent(services, what)}>
-          {SEEK_TARGET_LABELS[what].name}
+      {SEEKABLE_EVENTS.filter((eventKind) => eventKind !== inapplicable).map((eventKind) => (
+        <Menu.Item key={eventKind} className="menu-item" onClick={() => void runToNextEvent(services, eventKind)}>
+          {SEEK_TARGET_LABELS[eventKind].name}
         </Menu.Item>
       ))}
       <Menu.Separator className="menu-line" />

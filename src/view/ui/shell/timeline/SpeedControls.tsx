@@ -52,11 +52,11 @@ export function SpeedSlider() {
   const { rate, setRate } = usePlaybackRate();
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const wanted = rateOfKey(event.key, rate);
-    if (wanted === undefined) return;
+    const nextRate = rateOfKey(event.key, rate);
+    if (nextRate === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    setRate(wanted);
+    setRate(nextRate);
   };
   return (
     <div className="time-speed grow narrow">
@@ -83,7 +83,7 @@ function speedPresetName(rate: number): "slow" | "real" | "other" {
   return isSameRate(rate, REAL_RATE) ? "real" : "other";
 }
 
-const NAMED = [
+const SPEED_PRESETS = [
   { value: "slow", label: "slow" },
   { value: "real", label: "real" },
 ] as const;
@@ -94,15 +94,17 @@ const NAMED = [
  */
 export function SpeedPresets() {
   const { rate, setRate } = usePlaybackRate();
-  const named = speedPresetName(rate);
+  const presetName = speedPresetName(rate);
   return (
     <>
-      <span className="grow narrow small strong unbroken to-right">{named === "other" ? formatRate(rate) : null}</span>
+      <span className="grow narrow small strong unbroken to-right">
+        {presetName === "other" ? formatRate(rate) : null}
+      </span>
       <SegmentedControl<"slow" | "real" | "other">
         label="Speed presets"
-        value={named}
-        choices={NAMED}
-        onChoose={(chosen) => setRate(chosen === "real" ? REAL_RATE : SLOW_RATE)}
+        value={presetName}
+        choices={SPEED_PRESETS}
+        onChoose={(choice) => setRate(choice === "real" ? REAL_RATE : SLOW_RATE)}
       />
     </>
   );
@@ -111,20 +113,20 @@ export function SpeedPresets() {
 /** The presets as a drop-down list, for a footer with a single row. */
 export function SpeedSelect() {
   const { rate, setRate } = usePlaybackRate();
-  const named = speedPresetName(rate);
+  const presetName = speedPresetName(rate);
   return (
     <select
       className="foot-speed field-input strong"
       aria-label="Speed presets"
-      value={named}
+      value={presetName}
       onChange={({ target }) => setRate(target.value === "real" ? REAL_RATE : SLOW_RATE)}
     >
-      {NAMED.map(({ value, label }) => (
+      {SPEED_PRESETS.map(({ value, label }) => (
         <option key={value} value={value}>
           {label}
         </option>
       ))}
-      {named === "other" ? <option value="other">{formatRate(rate)}</option> : null}
+      {presetName === "other" ? <option value="other">{formatRate(rate)}</option> : null}
     </select>
   );
 }

@@ -31,7 +31,7 @@ function listLeaderships(
     .flatMap((spans, shard) =>
       spans.map((span) => ({ ...span, shard: shardName(shard), who: machineName(span.machine) })),
     )
-    .sort((one, other) => one.from - other.from);
+    .sort((a, b) => a.from - b.from);
 }
 
 /**

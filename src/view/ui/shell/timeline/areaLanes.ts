@@ -19,9 +19,9 @@ import { type LineShape, traceLine } from "./traceLine.ts";
 export const MIN_NOTICEABLE_LAG_MICROS: number = seconds(1);
 
 /** A healthy cluster stays below this share of the smallest axis, so lower peaks get no label. */
-const ORDINARY_SHARE = 0.7;
+const ORDINARY_FRACTION = 0.7;
 /** A peak below this share of the axis is too flat to see, so its label would seem to belong to another curve. */
-const VISIBLE_SHARE = 0.15;
+const VISIBLE_FRACTION = 0.15;
 
 /** The part of a lane's height that separates its values from the row above. */
 const LANE_PADDING_PX = { brief: 3, usual: 7 };
@@ -42,10 +42,10 @@ interface LaneStyle {
 }
 
 /** The lane of lag: for every replica, the age of the oldest entry that it has not applied yet. */
-export function lagLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  const { amber, amberText } = picture.ink;
-  const { isBrief } = picture.rows;
-  return createAreaLane(picture, row, {
+export function lagLane(data: AxisPaintData, row: AxisRow): CachedLane {
+  const { amber, amberText } = data.ink;
+  const { isBrief } = data.rows;
+  return createAreaLane(data, row, {
     area: amber,
     areaAlpha: 1,
     line: isBrief ? undefined : amberText,
@@ -59,11 +59,11 @@ export function lagLane(picture: AxisPaintData, row: AxisRow): CachedLane {
 type Unit = readonly [singular: string, plural: string];
 
 /** A step chart of a backlog's size. */
-function countLane(picture: AxisPaintData, row: AxisRow, unit: Unit, rowOf: LaneStyle["rowOf"]): CachedLane {
-  return createAreaLane(picture, row, {
-    area: picture.ink.lineStrong,
+function countLane(data: AxisPaintData, row: AxisRow, unit: Unit, rowOf: LaneStyle["rowOf"]): CachedLane {
+  return createAreaLane(data, row, {
+    area: data.ink.lineStrong,
     areaAlpha: 0.4,
-    line: picture.ink.ink2,
+    line: data.ink.ink2,
     hasSteps: true,
     topOf: queueAxisMax,
     format: (count) => plural(count, ...unit),
@@ -72,44 +72,44 @@ function countLane(picture: AxisPaintData, row: AxisRow, unit: Unit, rowOf: Lane
 }
 
 /** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
-export function queueLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  const unit: Unit = picture.leaderless === undefined ? ["entry", "entries"] : ["item", "items"];
-  return countLane(picture, row, unit, ({ queueDepth }) => queueDepth);
+export function queueLane(data: AxisPaintData, row: AxisRow): CachedLane {
+  const unit: Unit = data.leaderless === undefined ? ["entry", "entries"] : ["item", "items"];
+  return countLane(data, row, unit, ({ queueDepth }) => queueDepth);
 }
 
 /** For each replica, the number of hinted writes that others hold for it. */
-export function hintsLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  return countLane(picture, row, ["write", "writes"], ({ kept }) => kept ?? []);
+export function hintsLane(data: AxisPaintData, row: AxisRow): CachedLane {
+  return countLane(data, row, ["write", "writes"], ({ kept }) => kept ?? []);
 }
 
 /** A lane with a line for each replica, and a filled area below the highest of them. */
-function createAreaLane(picture: AxisPaintData, row: AxisRow, style: LaneStyle): CachedLane {
-  const { samples } = picture.lanes;
-  const { window, now, width } = picture;
-  const until = Math.min(now, window.start + window.span);
-  const source = visibleSamples(samples, picture, until);
+function createAreaLane(data: AxisPaintData, row: AxisRow, style: LaneStyle): CachedLane {
+  const { samples } = data.lanes;
+  const { window, now, width } = data;
+  const endAt = Math.min(now, window.start + window.span);
+  const source = visibleSamples(samples, data, endAt);
   const columns = downsampleToColumns(source, { rowOf: style.rowOf, keeps: "highest" }, window, width);
   const top = style.topOf(extremeValue(columns, "highest") ?? 0);
-  const plotted = row.height - (picture.rows.isBrief ? LANE_PADDING_PX.brief : LANE_PADDING_PX.usual);
-  const heightOf = (value: number) => row.top + row.height - 1 - (value * plotted) / top;
-  const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: picture.xOf(now) };
+  const plotHeight = row.height - (data.rows.isBrief ? LANE_PADDING_PX.brief : LANE_PADDING_PX.usual);
+  const heightOf = (value: number) => row.top + row.height - 1 - (value * plotHeight) / top;
+  const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: data.xOf(now) };
   return {
     row,
     source,
     scale: top,
     paintPast: (context, left) =>
-      withRowClip(context, picture, row, () => paintPast(context, picture, row, style, shape, left)),
+      withRowClip(context, data, row, () => paintPast(context, data, row, style, shape, left)),
     paintFrame: (context) => {
-      paintBaseline(context, picture, row);
-      const least = Math.max(ORDINARY_SHARE * style.topOf(0), VISIBLE_SHARE * top);
-      paintPeakLabels(context, picture, row, { shape, least, format: style.format });
+      paintBaseline(context, data, row);
+      const minPeak = Math.max(ORDINARY_FRACTION * style.topOf(0), VISIBLE_FRACTION * top);
+      paintPeakLabels(context, data, row, { shape, least: minPeak, format: style.format });
     },
   };
 }
 
 function paintPast(
   context: LaneContext,
-  picture: AxisPaintData,
+  data: AxisPaintData,
   row: AxisRow,
   { area, areaAlpha, line }: LaneStyle,
   shape: LineShape,
@@ -123,10 +123,10 @@ function paintPast(
   context.fillStyle = area;
   context.fill();
   context.globalAlpha = 1;
-  paintReplicaLines(context, picture, shape, first);
+  paintReplicaLines(context, data, shape, first);
   if (line !== undefined) {
     setLinePath(context, shape, columns.extreme, first);
     strokeLine(context, line, 1.5);
   }
-  paintHighlightedLine(context, picture, shape, first);
+  paintHighlightedLine(context, data, shape, first);
 }

@@ -43,11 +43,11 @@ const KEY_FACTOR = 1.6;
 
 /** Attaches the gestures of the timeline to `surface`. The returned function removes them. */
 export function attachAxisGestures(surface: HTMLElement, parts: GestureParts): () => void {
-  const attached = new AbortController();
-  attachPointer(surface, parts, attached.signal);
-  attachWheel(surface, parts, attached.signal);
-  attachKeys(surface, parts, attached.signal);
-  return () => attached.abort();
+  const lifetime = new AbortController();
+  attachPointer(surface, parts, lifetime.signal);
+  attachWheel(surface, parts, lifetime.signal);
+  attachKeys(surface, parts, lifetime.signal);
+  return () => lifetime.abort();
 }
 
 function seek({ services }: GestureParts, at: number): void {
@@ -60,37 +60,37 @@ function localX(surface: HTMLElement, event: { readonly clientX: number }): numb
 
 /** The pressed pointers by their ids, with their horizontal positions on the surface in CSS pixels. */
 class HeldPointers {
-  readonly #places = new Map<number, number>();
+  readonly #xByPointer = new Map<number, number>();
   /** True after one of the pointers has moved far enough to be a drag. */
   isDragging = false;
 
   get count(): number {
-    return this.#places.size;
+    return this.#xByPointer.size;
   }
 
   get centre(): number {
-    return [...this.#places.values()].reduce((sum, x) => sum + x, 0) / Math.max(1, this.count);
+    return [...this.#xByPointer.values()].reduce((sum, x) => sum + x, 0) / Math.max(1, this.count);
   }
 
   get spread(): number {
-    return this.count < 2 ? 0 : Math.max(...this.#places.values()) - Math.min(...this.#places.values());
+    return this.count < 2 ? 0 : Math.max(...this.#xByPointer.values()) - Math.min(...this.#xByPointer.values());
   }
 
   put(id: number, x: number): void {
-    this.#places.set(id, x);
+    this.#xByPointer.set(id, x);
   }
 
   /** True when the pointer `id` is pressed and has moved far enough to be a drag, now or earlier. */
   drags(id: number, x: number): boolean {
-    const before = this.#places.get(id);
-    if (before === undefined) return false;
-    this.isDragging = this.isDragging || Math.abs(x - before) >= DRAG_THRESHOLD_PX;
+    const startX = this.#xByPointer.get(id);
+    if (startX === undefined) return false;
+    this.isDragging = this.isDragging || Math.abs(x - startX) >= DRAG_THRESHOLD_PX;
     return this.isDragging;
   }
 
   /** Removes the pointer `id`. Returns true if it was pressed without a drag. */
   release(id: number): boolean {
-    const wasTap = this.#places.delete(id) && !this.isDragging;
+    const wasTap = this.#xByPointer.delete(id) && !this.isDragging;
     if (this.count === 0) this.isDragging = false;
     return wasTap;
   }
@@ -98,7 +98,7 @@ class HeldPointers {
 
 function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortSignal): void {
   const { store, place, rowAt } = parts;
-  const held = new HeldPointers();
+  const pointers = new HeldPointers();
   let isScrubbing = false;
   const scrubTo = (event: PointerEvent) => {
     const { window, width, now } = place();
@@ -108,43 +108,43 @@ function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortS
   const isOnHandle = (event: PointerEvent) => {
     const { window, width, playhead } = place();
     const { top } = surface.getBoundingClientRect();
-    const grasp = event.pointerType === "touch" ? GRAB_RADIUS_PX.touch : GRAB_RADIUS_PX.mouse;
-    const isNear = Math.abs(localX(surface, event) - timeToX(window, width, playhead)) <= grasp;
-    return isNear || rowAt(event.clientY - top) === "ruler";
+    const grabRadius = event.pointerType === "touch" ? GRAB_RADIUS_PX.touch : GRAB_RADIUS_PX.mouse;
+    const isOnPlayhead = Math.abs(localX(surface, event) - timeToX(window, width, playhead)) <= grabRadius;
+    return isOnPlayhead || rowAt(event.clientY - top) === "ruler";
   };
-  const readUnder = (event: PointerEvent) => {
+  const inspectAtPointer = (event: PointerEvent) => {
     const { top } = surface.getBoundingClientRect();
     store.getState().read({ kind: "pointer", x: localX(surface, event), row: rowAt(event.clientY - top) });
   };
-  const drag = (event: PointerEvent) => {
+  const onDrag = (event: PointerEvent) => {
     const x = localX(surface, event);
-    if (!held.drags(event.pointerId, x)) return;
+    if (!pointers.drags(event.pointerId, x)) return;
     const { window, width, now } = place();
-    const { centre, spread } = held;
-    held.put(event.pointerId, x);
-    store.getState().panBy(((centre - held.centre) / width) * window.span, now);
+    const { centre, spread } = pointers;
+    pointers.put(event.pointerId, x);
+    store.getState().panBy(((centre - pointers.centre) / width) * window.span, now);
     if (spread === 0) return;
-    store.getState().zoomBy(spread / Math.max(1, held.spread), xToTime(window, width, held.centre), now);
+    store.getState().zoomBy(spread / Math.max(1, pointers.spread), xToTime(window, width, pointers.centre), now);
   };
   const release = (event: PointerEvent) => {
-    const wasTap = held.release(event.pointerId);
+    const wasTap = pointers.release(event.pointerId);
     if (event.type === "pointerup" && (wasTap || isScrubbing)) scrubTo(event);
     isScrubbing = false;
   };
   const press = (event: PointerEvent) => {
     if (event.button !== 0) return;
     surface.setPointerCapture(event.pointerId);
-    held.put(event.pointerId, localX(surface, event));
-    isScrubbing = held.count === 1 && isOnHandle(event);
+    pointers.put(event.pointerId, localX(surface, event));
+    isScrubbing = pointers.count === 1 && isOnHandle(event);
   };
   const move = (event: PointerEvent) => {
-    if (isScrubbing && held.drags(event.pointerId, localX(surface, event))) {
+    if (isScrubbing && pointers.drags(event.pointerId, localX(surface, event))) {
       scrubTo(event);
       return;
     }
-    drag(event);
-    surface.classList.toggle("is-on-handle", held.count === 0 && isOnHandle(event));
-    if (event.pointerType !== "touch") readUnder(event);
+    onDrag(event);
+    surface.classList.toggle("is-on-handle", pointers.count === 0 && isOnHandle(event));
+    if (event.pointerType !== "touch") inspectAtPointer(event);
   };
   const leave = (event: PointerEvent) => {
     if (event.pointerType !== "touch") store.getState().read(undefined);
@@ -159,7 +159,7 @@ function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortS
 function attachWheel(surface: HTMLElement, { store, place }: GestureParts, signal: AbortSignal): void {
   // In an iframe, leave the unmodified wheel to scroll the embedding page.
   const isFramed = globalThis.parent !== globalThis.self;
-  const turn = (event: WheelEvent) => {
+  const onWheel = (event: WheelEvent) => {
     const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
     if (isFramed && !isSideways && !event.ctrlKey && !event.metaKey) return;
     event.preventDefault();
@@ -176,7 +176,7 @@ function attachWheel(surface: HTMLElement, { store, place }: GestureParts, signa
     store.getState().zoomBy(Math.exp(event.deltaY * unit * rate), anchor, now);
   };
   // The listener is not passive, because it has to prevent scrolling of the page.
-  surface.addEventListener("wheel", turn, { signal, passive: false });
+  surface.addEventListener("wheel", onWheel, { signal, passive: false });
 }
 
 function attachKeys(surface: HTMLElement, parts: GestureParts, signal: AbortSignal): void {

@@ -75,40 +75,40 @@ export class AxisInspector {
   refresh(): void {
     const { axis, state, emphasised, pieces } = this.#parts;
     const { lanes, replicas, virtualNow, travelled, allShards } = state();
-    const place = this.#parts.place();
-    const point = cursorPosition(axis, place);
+    const viewport = this.#parts.place();
+    const point = cursorPosition(axis, viewport);
     const at = point?.at ?? virtualNow;
     const bars = this.#parts.outages();
-    const outages = describeOutagesAt(bars, at, place.now);
+    const outages = describeOutagesAt(bars, at, viewport.now);
     // Metrics are per shard, so the view of all shards reports only the time and the outages.
     if (allShards !== undefined) {
       this.#laneCard = point && createTooltip(outages, point.x);
       this.#showCard();
-      this.#say(at, [formatClock(at), ...outages].join(". "));
+      this.#announce(at, [formatClock(at), ...outages].join(". "));
       return;
     }
-    const { reading: chosen } = axis.getState();
-    const pointed =
-      point !== undefined && chosen?.kind === "pointer"
-        ? HIGHLIGHTING_ROWS.find((row) => row === chosen.row)
+    const { reading: cursor } = axis.getState();
+    const pointedLane =
+      point !== undefined && cursor?.kind === "pointer"
+        ? HIGHLIGHTING_ROWS.find((row) => row === cursor.row)
         : undefined;
-    const replica = pointed === undefined ? emphasised() : undefined;
-    const stretch = bucketLength(place.window);
-    const reading: LaneValues =
+    const replica = pointedLane === undefined ? emphasised() : undefined;
+    const bucketSpan = bucketLength(viewport.window);
+    const values: LaneValues =
       point === undefined
-        ? readLanesAtPlayhead(lanes, replicas, { now: virtualNow, end: travelled.end }, replica, stretch)
-        : readLanesAt(lanes, pieces(), point.at, replica, stretch);
+        ? readLanesAtPlayhead(lanes, replicas, { now: virtualNow, end: travelled.end }, replica, bucketSpan)
+        : readLanesAt(lanes, pieces(), point.at, replica, bucketSpan);
     const kind = axisKindOf(state());
-    const outage = findOutageAt(bars.overall, at, bars.knownUntil ?? place.now);
+    const outage = findOutageAt(bars.overall, at, bars.knownUntil ?? viewport.now);
     const texts = {
-      band: kind.bandText(reading),
+      band: kind.bandText(values),
       outages: outage === undefined || outage.isSlow ? "" : formatDuration(at - outage.from),
     };
-    this.#showLabels?.(reading, texts, point !== undefined);
-    this.#laneCard = point && createTooltip([...outages, ...this.#listReplicaValues(reading)], point.x);
+    this.#showLabels?.(values, texts, point !== undefined);
+    this.#laneCard = point && createTooltip([...outages, ...this.#listReplicaValues(values)], point.x);
     this.#showCard();
-    this.#hover(pointed === "band" ? kind.bandOwner(reading) : pointed && notableReplica(reading, pointed));
-    this.#speak(reading, outages);
+    this.#hover(pointedLane === "band" ? kind.bandOwner(values) : pointedLane && notableReplica(values, pointedLane));
+    this.#speak(values, outages);
   }
 
   /** Shows a marker's tooltip, or hides it if `lines` is undefined. */
@@ -128,8 +128,8 @@ export class AxisInspector {
   /** Changes the replica that is highlighted on the page, but keeps a highlight from another part of the page. */
   #hover(replicaId: ReplicaId | undefined): void {
     if (replicaId === this.#ownHover) return;
-    const { hoveredReplica: hovered, hover } = this.#parts.state();
-    const mayChange = replicaId !== undefined || hovered === this.#ownHover;
+    const { hoveredReplica: hoveredId, hover } = this.#parts.state();
+    const mayChange = replicaId !== undefined || hoveredId === this.#ownHover;
     this.#ownHover = replicaId;
     if (mayChange) hover(replicaId);
   }
@@ -137,16 +137,16 @@ export class AxisInspector {
   /**
    * Screen readers announce every change on a focused slider, so during playback only keyboard input updates its text.
    */
-  #speak(reading: LaneValues, outages: readonly string[]): void {
+  #speak(values: LaneValues, outages: readonly string[]): void {
     const { surface, axis, state } = this.#parts;
-    const chosen = axis.getState().reading;
-    if (chosen !== undefined && chosen.kind !== "instant") return;
+    const cursor = axis.getState().reading;
+    if (cursor !== undefined && cursor.kind !== "instant") return;
     const isFocused = document.activeElement === surface && surface.hasAttribute("aria-valuetext");
-    if (chosen === undefined && isFocused && state().playing) return;
-    this.#say(reading.at, [describeLaneValues(reading, axisKindOf(state())), ...outages].join(". "));
+    if (cursor === undefined && isFocused && state().playing) return;
+    this.#announce(values.at, [describeLaneValues(values, axisKindOf(state())), ...outages].join(". "));
   }
 
-  #say(at: number, text: string): void {
+  #announce(at: number, text: string): void {
     const { surface, place } = this.#parts;
     surface.setAttribute("aria-valuemax", String(Math.round(place().now / 1_000) / 1_000));
     surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
@@ -154,13 +154,13 @@ export class AxisInspector {
   }
 
   /** Every replica's value: for the hovered lane, or for all lanes when using the keyboard. */
-  #listReplicaValues(reading: LaneValues): readonly string[] {
+  #listReplicaValues(values: LaneValues): readonly string[] {
     const { axis, rows, labels, state } = this.#parts;
-    const { reading: chosen } = axis.getState();
-    if (chosen === undefined || labels === undefined) return [];
-    const isRead = (lane: (typeof PER_REPLICA_LANES)[number]) => chosen.kind === "instant" || chosen.row === lane;
-    const shown = PER_REPLICA_LANES.filter((lane) => rows[lane] !== undefined && isRead(lane));
-    return shown.map((lane) => `${rowName(lane, axisKindOf(state()))}: ${formatAllReplicas(reading, lane) || "–"}`);
+    const { reading: cursor } = axis.getState();
+    if (cursor === undefined || labels === undefined) return [];
+    const isRead = (lane: (typeof PER_REPLICA_LANES)[number]) => cursor.kind === "instant" || cursor.row === lane;
+    const shownLanes = PER_REPLICA_LANES.filter((lane) => rows[lane] !== undefined && isRead(lane));
+    return shownLanes.map((lane) => `${rowName(lane, axisKindOf(state()))}: ${formatAllReplicas(values, lane) || "–"}`);
   }
 
   #showCard(): void {

@@ -34,7 +34,7 @@ interface AxisState {
   readonly reading: AxisCursor | undefined;
   /** The visible lanes in their order, for each cluster type. */
   readonly lanes: LanesByClusterKind;
-  readonly showLane: (lane: LaneName, shown: boolean) => void;
+  readonly showLane: (lane: LaneName, isVisible: boolean) => void;
   /** Scales the visible span by `factor`, keeping `anchor` in place. */
   readonly zoomBy: (factor: number, anchor: number, now: number) => void;
   /** Pans by `duration`. On reaching `now`, the view follows the run again. */
@@ -46,7 +46,7 @@ interface AxisState {
   /** Returns the visible range. */
   readonly shownAt: (now: number) => TimeView;
   /** Sets the inspection cursor. Undefined shows the current values. */
-  readonly read: (reading: AxisCursor | undefined) => void;
+  readonly read: (cursor: AxisCursor | undefined) => void;
   /** Pans, if necessary, to bring `at` into view. */
   readonly reveal: (at: number, now: number) => void;
   /** Moves the inspection cursor to `at` and brings it into view. */
@@ -56,9 +56,9 @@ interface AxisState {
 export type AxisStore = StoreApi<AxisState>;
 
 /** The visible lanes after `lane` was shown or hidden, in every cluster type that has this lane. */
-function withLane(lanes: LanesByClusterKind, lane: LaneName, shown: boolean): LanesByClusterKind {
+function withLane(lanes: LanesByClusterKind, lane: LaneName, isVisible: boolean): LanesByClusterKind {
   const changed = (kind: ClusterKind) =>
-    AVAILABLE_LANES[kind].filter((one) => (one === lane ? shown : lanes[kind].includes(one)));
+    AVAILABLE_LANES[kind].filter((name) => (name === lane ? isVisible : lanes[kind].includes(name)));
   return { led: changed("led"), leaderless: changed("leaderless") };
 }
 
@@ -66,7 +66,7 @@ export function createAxisStore(): AxisStore {
   return createStore<AxisState>()((set, get) => ({
     view: INITIAL_TIME_VIEW,
     lanes: DEFAULT_LANES,
-    showLane: (lane, shown) => set(({ lanes }) => ({ lanes: withLane(lanes, lane, shown) })),
+    showLane: (lane, isVisible) => set(({ lanes }) => ({ lanes: withLane(lanes, lane, isVisible) })),
     reading: undefined,
     zoomBy: (factor, anchor, now) => set({ view: zoomTimeView(get().view, factor, anchor, now) }),
     panBy: (duration, now) => set({ view: panTimeView(get().view, duration, now) }),
@@ -78,10 +78,10 @@ export function createAxisStore(): AxisStore {
       const next = revealTime(view, at, now);
       if (next !== view) set({ view: next });
     },
-    read: (reading) => set({ reading }),
+    read: (cursor) => set({ reading: cursor }),
     readInstant: (at, now) => {
-      const within = Math.min(Math.max(at, 0), now);
-      set({ reading: { kind: "instant", at: within }, view: revealTime(get().view, within, now) });
+      const clampedAt = Math.min(Math.max(at, 0), now);
+      set({ reading: { kind: "instant", at: clampedAt }, view: revealTime(get().view, clampedAt, now) });
     },
   }));
 }

@@ -20,14 +20,14 @@ export interface CachedLane {
 /** Largest horizontal distance in CSS pixels between a sample and anything that is drawn for it. */
 export const SAMPLE_OVERDRAW_PX = 5;
 
-/** The visible samples up to `until`, including those just off the left edge that are still partly visible. */
+/** The visible samples up to `endAt`, including those just off the left edge that are still partly visible. */
 export function visibleSamples<Sample extends { readonly at: number }>(
   samples: readonly Sample[],
   { window, width }: Pick<AxisPaintData, "window" | "width">,
-  until: number,
+  endAt: number,
 ): LaneSource<Sample> {
-  const reach = (SAMPLE_OVERDRAW_PX / width) * window.span;
-  return { samples, ...indicesBetween(samples, window.start - reach, until) };
+  const overdraw = (SAMPLE_OVERDRAW_PX / width) * window.span;
+  return { samples, ...indicesBetween(samples, window.start - overdraw, endAt) };
 }
 
 /** Calls `paint` with a context that draws only within `row`. */

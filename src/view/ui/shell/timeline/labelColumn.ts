@@ -14,14 +14,14 @@ export function createLabelUpdater(root: HTMLElement) {
     value: root.querySelector(`[data-row="${name}"] dd`),
     owner: root.querySelector(`[data-row="${name}"] span`),
   }));
-  return (reading: LaneValues, texts: Readonly<Record<"band" | "outages", string>>, isPast: boolean) => {
-    const lanes = formatLaneValues(reading);
+  return (values: LaneValues, texts: Readonly<Record<"band" | "outages", string>>, isPast: boolean) => {
+    const lanes = formatLaneValues(values);
     for (const { name, value, owner } of rows) {
       const text: LaneText = name === "band" || name === "outages" ? { value: texts[name] } : lanes[name];
       if (value !== null) writeText(value, text.value);
       if (owner !== null) writeText(owner, text.owner ?? "");
     }
     root.toggleAttribute("data-past", isPast);
-    root.toggleAttribute("data-lagging", (reading.lag?.value ?? 0) > ORDINARY_LAG_MICROS);
+    root.toggleAttribute("data-lagging", (values.lag?.value ?? 0) > ORDINARY_LAG_MICROS);
   };
 }

@@ -10,25 +10,25 @@ import { type PaintedLanes, planLaneRepaint } from "./laneInvalidation.ts";
  */
 export class LaneCache {
   readonly #canvas = document.createElement("canvas");
-  #before: PaintedLanes | undefined;
-  #isKept = false;
+  #previous: PaintedLanes | undefined;
+  #isCacheValid = false;
 
   /** Draws the past of `lanes` on the visible canvas, from the earlier drawing if that has only moved since. */
-  paint(target: CanvasRenderingContext2D, picture: AxisPaintData, lanes: readonly CachedLane[]): void {
+  paint(target: CanvasRenderingContext2D, data: AxisPaintData, lanes: readonly CachedLane[]): void {
     if (lanes.length === 0) return;
-    if (fitCanvas(this.#canvas, target.canvas, 1)) this.#isKept = false;
-    const own = this.#canvas.getContext("2d");
-    const next = { picture, lanes };
-    const refresh = this.#before && planLaneRepaint(this.#before, next);
-    const isKept = this.#isKept;
-    this.#before = next;
-    this.#isKept = own !== null && refresh !== undefined;
-    if (own === null || refresh === undefined) {
+    if (fitCanvas(this.#canvas, target.canvas, 1)) this.#isCacheValid = false;
+    const cacheContext = this.#canvas.getContext("2d");
+    const next = { picture: data, lanes };
+    const refresh = this.#previous && planLaneRepaint(this.#previous, next);
+    const isCacheValid = this.#isCacheValid;
+    this.#previous = next;
+    this.#isCacheValid = cacheContext !== null && refresh !== undefined;
+    if (cacheContext === null || refresh === undefined) {
       for (const lane of lanes) lane.paintPast(target, 0);
       return;
     }
-    if (isKept && refresh.by > 0) move(own, refresh.by);
-    paintFrom(own, next, isKept ? refresh.from : 0);
+    if (isCacheValid && refresh.by > 0) move(cacheContext, refresh.by);
+    paintFrom(cacheContext, next, isCacheValid ? refresh.from : 0);
     target.save();
     target.setTransform(1, 0, 0, 1, 0, 0);
     target.drawImage(this.#canvas, 0, 0);
@@ -36,12 +36,12 @@ export class LaneCache {
   }
 }
 
-/** Shifts the image left by `by` device pixels, leaving the right edge transparent. */
-function move(context: CanvasRenderingContext2D, by: number): void {
+/** Shifts the image left by `shift` device pixels, leaving the right edge transparent. */
+function move(context: CanvasRenderingContext2D, shift: number): void {
   context.save();
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.globalCompositeOperation = "copy";
-  context.drawImage(context.canvas, -by, 0);
+  context.drawImage(context.canvas, -shift, 0);
   context.restore();
 }
 

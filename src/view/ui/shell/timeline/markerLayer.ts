@@ -23,7 +23,7 @@ const MAX_SERIES_GAP_PX = 90;
 const HIT_RADIUS_PX = 22;
 
 /** Estimated width of the widest letter in a label, as a share of the row's height, which grows with the text. */
-const CHARACTER_WIDTH_SHARE = 0.5;
+const CHARACTER_WIDTH_RATIO = 0.5;
 
 /** Distance in CSS pixels between the centre of a mark and its word. */
 const LABEL_OFFSET_PX = 9;
@@ -71,10 +71,10 @@ interface MarkerLabel {
 export class MarkerLayer {
   readonly #svg: D3Selection<SVGSVGElement, unknown, null, undefined>;
   readonly #callbacks: MarksCallbacks;
-  #joined: { key: string; marks: readonly LaneMark[]; start: number } | undefined;
+  #lastClustering: { key: string; marks: readonly LaneMark[]; start: number } | undefined;
   #clusters: readonly Cluster[] = [];
-  #words: MarkerLabel[] = [];
-  #picture: MarksPicture | undefined;
+  #labels: MarkerLabel[] = [];
+  #data: MarksPicture | undefined;
 
   constructor(group: SVGSVGElement, callbacks: MarksCallbacks) {
     this.#svg = select(group);
@@ -83,21 +83,24 @@ export class MarkerLayer {
     group.addEventListener("focusout", this.#onFocusOut);
   }
 
-  /** Draws the marks of `picture`. If only the visible part has moved, the marks are moved, not drawn again. */
-  draw(picture: MarksPicture): void {
-    this.#picture = picture;
-    const { window, width } = picture;
-    const key = `${window.span} ${width} ${picture.target} ${picture.fact}`;
-    const moved = this.#joined === undefined ? Number.POSITIVE_INFINITY : Math.abs(window.start - this.#joined.start);
-    if (this.#joined?.key !== key || this.#joined.marks !== picture.marks || moved > window.span) {
-      this.#joined = { key, marks: picture.marks, start: window.start };
-      this.#join(picture);
+  /** Draws the marks of `data`. If only the visible part has moved, the marks are moved, not drawn again. */
+  draw(data: MarksPicture): void {
+    this.#data = data;
+    const { window, width } = data;
+    const key = `${window.span} ${width} ${data.target} ${data.fact}`;
+    const panDistance =
+      this.#lastClustering === undefined
+        ? Number.POSITIVE_INFINITY
+        : Math.abs(window.start - this.#lastClustering.start);
+    if (this.#lastClustering?.key !== key || this.#lastClustering.marks !== data.marks || panDistance > window.span) {
+      this.#lastClustering = { key, marks: data.marks, start: window.start };
+      this.#join(data);
     }
     if (this.#clusters.length === 0) return;
-    const shift = ((this.#joined.start - window.start) / window.span) * width;
+    const shift = ((this.#lastClustering.start - window.start) / window.span) * width;
     this.#svg.style("transform", `translateX(${shift.toFixed(2)}px)`);
     // Hide labels that an end of the axis would clip.
-    for (const { element, left, right } of this.#words) {
+    for (const { element, left, right } of this.#labels) {
       if (element !== null) setVisible(element, left + shift >= 0 && right + shift <= width);
     }
   }
@@ -109,13 +112,13 @@ export class MarkerLayer {
     this.#svg.selectAll("*").remove();
   }
 
-  #join(picture: MarksPicture): void {
-    const { window, width, row, target } = picture;
-    const near = picture.marks.filter(
+  #join(data: MarksPicture): void {
+    const { window, width, row, target } = data;
+    const nearbyMarks = data.marks.filter(
       (mark) => mark.at > window.start - window.span && mark.at < window.start + 2 * window.span,
     );
     this.#clusters = clusterMarks(
-      near,
+      nearbyMarks,
       (MIN_SPACING_PX / width) * window.span,
       (mark) => MARKER_SHAPES[mark.kind].rank,
       ({ kind, at }, { chief, marks }) =>
@@ -125,56 +128,62 @@ export class MarkerLayer {
         at - chief.at < window.span / 2 &&
         at - (marks.at(-1) ?? chief).at < (MAX_SERIES_GAP_PX / width) * window.span,
     );
-    const places = this.#clusters.map((cluster) => timeToX(window, width, cluster.chief.at));
-    this.#words = [];
-    const focused = this.#svg.selectAll<SVGGElement, Cluster>("g").filter(isFocused).data()[0];
+    const xs = this.#clusters.map((cluster) => timeToX(window, width, cluster.chief.at));
+    this.#labels = [];
+    const focusedCluster = this.#svg.selectAll<SVGGElement, Cluster>("g").filter(isFocused).data()[0];
     this.#svg
       .selectAll<SVGGElement, Cluster>("g")
       .data(this.#clusters, (cluster) => cluster.marks[0]?.event.sequence ?? -1)
       .join((enter) => this.#enter(enter.append("g")))
       .order()
       .attr("class", ({ chief }) => `time-mark time-mark-${chief.kind}`)
-      .classed("is-later", ({ chief }) => chief.event.sequence > picture.fact)
-      .attr("transform", (_, at) => `translate(${places[at] ?? 0},${row.top + row.height / 2})`)
+      .classed("is-later", ({ chief }) => chief.event.sequence > data.fact)
+      .attr("transform", (_, index) => `translate(${xs[index] ?? 0},${row.top + row.height / 2})`)
       .attr("aria-label", (cluster) => this.#lines(cluster).join(". "))
-      .attr("tabindex", (cluster, at) => (cluster === focused || at === this.#clusters.length - 1 ? 0 : -1))
-      .each((cluster, at, elements) => {
-        const element = elements[at];
+      .attr("tabindex", (cluster, index) =>
+        cluster === focusedCluster || index === this.#clusters.length - 1 ? 0 : -1,
+      )
+      .each((cluster, index, elements) => {
+        const element = elements[index];
         if (element === undefined) return;
-        const x = places[at] ?? 0;
-        const before = x - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
-        const after = (places[at + 1] ?? Number.POSITIVE_INFINITY) - x;
-        const characterWidth = CHARACTER_WIDTH_SHARE * row.height;
-        const free = Math.min(before, x - (this.#words.at(-1)?.right ?? 0));
-        this.#words.push(drawMarker(select(element), cluster, { x, before: free, after, width, characterWidth }));
-        const [left, right] = [Math.min(before / 2, HIT_RADIUS_PX), Math.min(after / 2, HIT_RADIUS_PX)];
+        const x = xs[index] ?? 0;
+        const gapBefore = x - (xs[index - 1] ?? Number.NEGATIVE_INFINITY);
+        const gapAfter = (xs[index + 1] ?? Number.POSITIVE_INFINITY) - x;
+        const characterWidth = CHARACTER_WIDTH_RATIO * row.height;
+        const freeSpace = Math.min(gapBefore, x - (this.#labels.at(-1)?.right ?? 0));
+        this.#labels.push(
+          drawMarker(select(element), cluster, { x, before: freeSpace, after: gapAfter, width, characterWidth }),
+        );
+        const [left, right] = [Math.min(gapBefore / 2, HIT_RADIUS_PX), Math.min(gapAfter / 2, HIT_RADIUS_PX)];
         const hit = select(element).select(".time-mark-hit");
         hit.attr("x", -left).attr("width", left + right);
         hit.attr("y", -row.height / 2).attr("height", target);
       });
   }
 
-  #enter(entered: D3Selection<SVGGElement, Cluster, SVGSVGElement, unknown>) {
-    entered.attr("role", "button").append("rect").attr("class", "time-mark-hit");
-    entered.append("path").attr("class", "time-mark-shape");
-    entered.append("path").attr("class", "time-mark-cross");
-    entered.append("text").attr("class", "time-mark-text fine strong").attr("dy", "0.35em");
-    return entered
-      .on("pointerenter focus", (_, cluster) => this.#show(cluster))
+  #enter(selection: D3Selection<SVGGElement, Cluster, SVGSVGElement, unknown>) {
+    selection.attr("role", "button").append("rect").attr("class", "time-mark-hit");
+    selection.append("path").attr("class", "time-mark-shape");
+    selection.append("path").attr("class", "time-mark-cross");
+    selection.append("text").attr("class", "time-mark-text fine strong").attr("dy", "0.35em");
+    return selection
+      .on("pointerenter focus", (_, cluster) => this.#showCluster(cluster))
       .on("pointerleave", this.#onLeave)
       .on("click", (_, { chief }) => this.#callbacks.choose(chief));
   }
 
   #lines({ marks }: Cluster): readonly string[] {
-    const spelled = marks
+    const descriptions = marks
       .slice(0, MAX_TOOLTIP_EVENTS)
       .map((mark) => `${formatClock(mark.at)}: ${this.#callbacks.words(mark)}`);
-    return marks.length > MAX_TOOLTIP_EVENTS ? [...spelled, `and ${marks.length - MAX_TOOLTIP_EVENTS} more`] : spelled;
+    return marks.length > MAX_TOOLTIP_EVENTS
+      ? [...descriptions, `and ${marks.length - MAX_TOOLTIP_EVENTS} more`]
+      : descriptions;
   }
 
-  #show(cluster: Cluster): void {
-    if (this.#picture === undefined) return;
-    const { window, width } = this.#picture;
+  #showCluster(cluster: Cluster): void {
+    if (this.#data === undefined) return;
+    const { window, width } = this.#data;
     this.#callbacks.label(this.#lines(cluster), timeToX(window, width, cluster.chief.at));
   }
 
@@ -190,9 +199,9 @@ export class MarkerLayer {
 
   readonly #onKey = (event: KeyboardEvent): void => {
     const elements = this.#svg.selectAll<SVGGElement, Cluster>("g").nodes();
-    const at = elements.findIndex(hasFocus);
-    const next = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: elements.length - 1 }[event.key];
-    const cluster = this.#clusters[at];
+    const index = elements.findIndex(hasFocus);
+    const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: elements.length - 1 }[event.key];
+    const cluster = this.#clusters[index];
     if (next !== undefined) this.#focus(elements, next);
     else if ((event.key === "Enter" || event.key === " ") && cluster !== undefined)
       this.#callbacks.choose(cluster.chief);
@@ -201,12 +210,12 @@ export class MarkerLayer {
     event.stopPropagation();
   };
 
-  #focus(elements: readonly SVGGElement[], at: number): void {
-    const chosen = elements[at];
-    const cluster = this.#clusters[at];
-    if (chosen === undefined || cluster === undefined) return;
-    for (const element of elements) element.setAttribute("tabindex", element === chosen ? "0" : "-1");
-    chosen.focus();
+  #focus(elements: readonly SVGGElement[], index: number): void {
+    const target = elements[index];
+    const cluster = this.#clusters[index];
+    if (target === undefined || cluster === undefined) return;
+    for (const element of elements) element.setAttribute("tabindex", element === target ? "0" : "-1");
+    target.focus();
     this.#callbacks.read(cluster.chief);
   }
 }
@@ -255,40 +264,40 @@ function drawMarker(
 ): MarkerLabel {
   const { filled, stroked, cross } = MARKER_SHAPES[chief.kind];
   const labels = marks.filter((mark) => mark.kind === chief.kind).map((mark) => mark.label);
-  const alike = labels.length;
+  const labelCount = labels.length;
   // "€10 ×2" would be wrong for the two sides of a conflict.
   const sides = chief.kind === "text" && new Set(labels).size > 1 ? labels.join(", ") : undefined;
-  const count = alike > 1 && after > 34 && sides === undefined ? `×${alike}` : "";
+  const count = labelCount > 1 && after > 34 && sides === undefined ? `×${labelCount}` : "";
   const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
   // The label of one membership change or mode switch would be wrong for a group of several.
-  const word =
-    alike > 1 && (chief.kind === "members" || chief.kind === "mode")
+  const labelText =
+    labelCount > 1 && (chief.kind === "members" || chief.kind === "mode")
       ? MARKER_LABELS[chief.kind]
       : (sides ?? label ?? nameMark(chief));
   const measure = (characters: number): number => 12 + characterWidth * (characters + 1);
   const spaceRight = Math.min(after, width - x);
-  const killed = nameKilledMachines(marks);
-  const namesKilled = killed !== undefined && spaceRight > measure(killed.length);
-  const needed = measure(word.length + count.length);
-  const fitsRight = spaceRight > needed;
+  const killedNames = nameKilledMachines(marks);
+  const showsKilledNames = killedNames !== undefined && spaceRight > measure(killedNames.length);
+  const neededWidth = measure(labelText.length + count.length);
+  const fitsRight = spaceRight > neededWidth;
   // A word on the left keeps its distance from the previous mark, to which it would otherwise seem to belong.
-  const isLeft = !fitsRight && before > needed + MIN_SPACING_PX;
+  const isLeft = !fitsRight && before > neededWidth + MIN_SPACING_PX;
   const hasRoom = fitsRight || isLeft;
   element
     .select(".time-mark-shape")
     .attr("d", filled ?? stroked ?? "")
     .classed("is-stroked", stroked !== undefined);
   element.select(".time-mark-cross").attr("d", cross ?? "");
-  const counted = hasRoom ? `${word}${count === "" ? "" : ` ${count}`}` : count;
+  const countedLabel = hasRoom ? `${labelText}${count === "" ? "" : ` ${count}`}` : count;
   // The band of terms below the marks already shows elections and names their winners.
   const isInBand = label === undefined && (chief.kind === "leader" || chief.kind === "election");
-  const words = isInBand ? "" : namesKilled ? killed : counted;
+  const shownText = isInBand ? "" : showsKilledNames ? killedNames : countedLabel;
   const text = element
     .select<SVGTextElement>(".time-mark-text")
     .attr("x", isLeft ? -LABEL_OFFSET_PX : LABEL_OFFSET_PX)
     .attr("text-anchor", isLeft ? "end" : "start")
-    .text(words);
-  const length = characterWidth * (words.length + 1);
+    .text(shownText);
+  const length = characterWidth * (shownText.length + 1);
   const left = isLeft ? x - LABEL_OFFSET_PX - length : x + LABEL_OFFSET_PX;
   return { element: text.node(), left, right: left + length };
 }

@@ -16,10 +16,12 @@ export function sampleLaneValues({
   lanes,
   virtualNow,
 }: Pick<ViewState, "lanes" | "virtualNow">): readonly LaneValues[] {
-  const pieces: readonly LeaderInterval[] = buildLeaderIntervals(lanes.leaderships);
-  const stretch = bucketLength({ start: 0, span: virtualNow });
+  const leaderIntervals: readonly LeaderInterval[] = buildLeaderIntervals(lanes.leaderships);
+  const bucketSpan = bucketLength({ start: 0, span: virtualNow });
   const at = (row: number): Micros => micros(Math.round((virtualNow * (row + 1)) / TABLE_ROWS));
-  return Array.from({ length: TABLE_ROWS }, (_, row) => readLanesAt(lanes, pieces, at(row), undefined, stretch));
+  return Array.from({ length: TABLE_ROWS }, (_, row) =>
+    readLanesAt(lanes, leaderIntervals, at(row), undefined, bucketSpan),
+  );
 }
 
 function writeStatistics({ lanes, travelled }: ViewState): readonly IntervalStats[] {
@@ -36,13 +38,13 @@ function writeStatistics({ lanes, travelled }: ViewState): readonly IntervalStat
  * Downloads the metrics. Prometheus needs wall-clock timestamps, so the end of the run is mapped to the current time.
  */
 export function saveSeries(state: ViewState, format: "csv" | "prometheus"): void {
-  const stretches = writeStatistics(state);
+  const intervals = writeStatistics(state);
   const name = `replicascope-${state.config?.seed ?? 0}`;
   if (format === "csv") {
-    download(`${name}.csv`, new Blob([formatCsv(buildMetricRows(state, stretches))], { type: "text/csv" }));
+    download(`${name}.csv`, new Blob([formatCsv(buildMetricRows(state, intervals))], { type: "text/csv" }));
     return;
   }
   const zero = computeStartTimestamp(Date.now(), later(state.travelled.end, state.virtualNow));
-  const text = formatOpenMetrics(collectMetrics(state, stretches), zero);
+  const text = formatOpenMetrics(collectMetrics(state, intervals), zero);
   download(`${name}.prom`, new Blob([text], { type: "application/openmetrics-text" }));
 }

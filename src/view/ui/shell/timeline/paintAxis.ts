@@ -18,21 +18,21 @@ import { textWidth } from "./textWidths.ts";
 import { paintAvailability, paintQuantiles, writesLane } from "./writeLanes.ts";
 
 /** The lanes whose history is painted once and then scrolled. */
-export function buildCachedLanes(picture: AxisPaintData): readonly CachedLane[] {
-  const { lag, queue, kept, recall, writes } = picture.rows;
+export function buildCachedLanes(data: AxisPaintData): readonly CachedLane[] {
+  const { lag, queue, kept, recall, writes } = data.rows;
   const lanes = [
-    lag && lagLane(picture, lag),
-    queue && queueLane(picture, queue),
-    kept && hintsLane(picture, kept),
-    recall && recallLane(picture, recall),
-    writes && writesLane(picture, writes),
+    lag && lagLane(data, lag),
+    queue && queueLane(data, queue),
+    kept && hintsLane(data, kept),
+    recall && recallLane(data, recall),
+    writes && writesLane(data, writes),
   ];
   return lanes.filter((lane) => lane !== undefined);
 }
 
-/** Draws the timeline. `past` still has the lanes of the previous picture, and reuses them if possible. */
-export function paintAxis(context: CanvasRenderingContext2D, picture: AxisPaintData, past: LaneCache): void {
-  const { width, pixelRatio, rows } = picture;
+/** Draws the timeline. `cache` still has the lanes of the previous picture, and reuses them if possible. */
+export function paintAxis(context: CanvasRenderingContext2D, data: AxisPaintData, cache: LaneCache): void {
+  const { width, pixelRatio, rows } = data;
   context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
   context.clearRect(0, 0, width + rows.valueWidth, rows.height);
   context.textBaseline = "middle";
@@ -41,19 +41,19 @@ export function paintAxis(context: CanvasRenderingContext2D, picture: AxisPaintD
   context.beginPath();
   context.rect(0, 0, width, rows.height);
   context.clip();
-  paintGuideLines(context, picture);
-  if (picture.shards !== undefined) paintShardLeaders(context, picture, picture.shards);
-  else if (picture.leaderless === undefined) paintLeaderBand(context, picture, rows.band);
-  else paintCoordinatorBand(context, picture, rows.band, picture.leaderless);
+  paintGuideLines(context, data);
+  if (data.shards !== undefined) paintShardLeaders(context, data, data.shards);
+  else if (data.leaderless === undefined) paintLeaderBand(context, data, rows.band);
+  else paintCoordinatorBand(context, data, rows.band, data.leaderless);
   context.restore();
-  const lanes = buildCachedLanes(picture);
-  past.paint(context, picture, lanes);
+  const lanes = buildCachedLanes(data);
+  cache.paint(context, data, lanes);
   for (const lane of lanes) lane.paintFrame(context);
-  withRowClip(context, picture, rows.outages, () => paintOutageRow(context, picture));
-  if (rows.quantiles !== undefined) paintQuantiles(context, picture, rows.quantiles);
-  if (rows.availability !== undefined) paintAvailability(context, picture, rows.availability);
-  dimFuture(context, picture);
-  if (rows.ruler !== undefined) paintRuler(context, picture, rows.ruler);
+  withRowClip(context, data, rows.outages, () => paintOutageRow(context, data));
+  if (rows.quantiles !== undefined) paintQuantiles(context, data, rows.quantiles);
+  if (rows.availability !== undefined) paintAvailability(context, data, rows.availability);
+  dimFuture(context, data);
+  if (rows.ruler !== undefined) paintRuler(context, data, rows.ruler);
 }
 
 /** Opacity of the part of the axis after the playhead. */
@@ -62,12 +62,12 @@ const FUTURE_OPACITY = 0.4;
 /** Dims the axis between the playhead and the end of the run. */
 function dimFuture(context: CanvasRenderingContext2D, { width, rows, ink, playheadX, now, xOf }: AxisPaintData): void {
   const from = Math.max(0, playheadX);
-  const until = Math.min(width, xOf(now));
-  if (until - from < 1) return;
+  const endX = Math.min(width, xOf(now));
+  if (endX - from < 1) return;
   context.globalAlpha = 1 - FUTURE_OPACITY;
   context.fillStyle = ink.panel;
   const bottom = rows.ruler?.top ?? rows.height;
-  context.fillRect(from, rows.band.top, until - from, bottom - rows.band.top);
+  context.fillRect(from, rows.band.top, endX - from, bottom - rows.band.top);
   context.globalAlpha = 1;
 }
 
@@ -88,20 +88,20 @@ function paintGuideLines(context: CanvasRenderingContext2D, { lanes, window, row
 /** Half the width of the playhead's handle, in CSS pixels. */
 const HANDLE = 9;
 
-function paintRuler(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {
-  const { width, window, ink, xOf } = picture;
-  const nowX = picture.playheadX;
+function paintRuler(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
+  const { width, window, ink, xOf } = data;
+  const nowX = data.playheadX;
   context.fillStyle = ink.lineStrong;
   context.fillRect(0, row.top - 1, width, 1);
   context.font = ink.label;
   for (const { at, label } of timeTicks(window, width)) {
     const x = xOf(at);
     if (label === undefined || x < -1 || x > width + 1) continue;
-    const half = textWidth(context, ink, "label", label) / 2;
-    if ((at > 0 && x < half) || x + half > width) continue;
+    const halfWidth = textWidth(context, ink, "label", label) / 2;
+    if ((at > 0 && x < halfWidth) || x + halfWidth > width) continue;
     // The playhead's handle would cover this label, and the clock shows that time anyway.
-    if (Math.abs(x - nowX) < half + HANDLE) continue;
+    if (Math.abs(x - nowX) < halfWidth + HANDLE) continue;
     context.fillStyle = ink.ink3;
-    context.fillText(label, at === 0 ? x : x - half, row.top + row.height / 2 + 1);
+    context.fillText(label, at === 0 ? x : x - halfWidth, row.top + row.height / 2 + 1);
   }
 }

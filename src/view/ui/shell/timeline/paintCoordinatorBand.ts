@@ -9,7 +9,7 @@ import type { AxisPaintData } from "./axisPaintData.ts";
 const MAX_MARK_WIDTH = 8;
 const MIN_OUTLINED_WIDTH = 4;
 /** Width of a mark as a share of the average distance between two writes. */
-const SHARE = 0.45;
+const MARK_WIDTH_RATIO = 0.45;
 
 type MarkContext = Pick<
   CanvasRenderingContext2D,
@@ -24,15 +24,18 @@ export function paintCoordinatorBand(
   cluster: ClusterConfig,
 ): void {
   const { from, to } = indicesBetween(lanes.writes, window.start, window.start + window.span);
-  const markWidth = Math.max(1, Math.min(MAX_MARK_WIDTH, Math.round((SHARE * width) / Math.max(1, to - from))));
+  const markWidth = Math.max(
+    1,
+    Math.min(MAX_MARK_WIDTH, Math.round((MARK_WIDTH_RATIO * width) / Math.max(1, to - from))),
+  );
   const [top, height] = [row.top + 1, row.height - 3];
-  let painted = Number.NEGATIVE_INFINITY;
+  let lastX = Number.NEGATIVE_INFINITY;
   context.lineWidth = 1;
   for (const { at, writer } of lanes.writes.slice(from, to)) {
     const left = Math.round(xOf(at) - markWidth / 2);
     // Only the first of several writes on the same pixel is drawn.
-    if (left === painted) continue;
-    painted = left;
+    if (left === lastX) continue;
+    lastX = left;
     const hue = writer === undefined ? undefined : coordinatorHue(writer, cluster);
     const edge = hue === undefined ? ink.lineStrong : (ink.edge[hue] ?? ink.ink);
     if (markWidth < MIN_OUTLINED_WIDTH) {

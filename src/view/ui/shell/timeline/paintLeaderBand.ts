@@ -21,27 +21,36 @@ import { textWidth } from "./textWidths.ts";
 /** Distance in CSS pixels between a text and the left end of its part of the band. */
 const TEXT_MARGIN = 8;
 
-export function paintLeaderBand(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {
-  const { window, now, ink } = picture;
-  const until = Math.min(now, window.start + window.span);
-  const stable = stableTermHues(picture.lanes.leaderships);
-  const hues: TermHues = (term) => (picture.greyTerms?.includes(term) ? GREY_HUE : stable(term));
-  const named = new Set<number>();
-  const termRows = assignLeaderRows(picture.pieces);
-  const rowCount = row.height >= 2 * picture.rows.labelHeight ? 2 : 1;
-  for (const piece of leaderIntervalsBetween(picture.pieces, window.start, until)) {
-    const left = Math.max(-2, picture.xOf(piece.from));
-    const right = Math.min(picture.xOf(until), picture.xOf(piece.to), picture.width + 2);
+export function paintLeaderBand(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
+  const { window, now, ink } = data;
+  const endAt = Math.min(now, window.start + window.span);
+  const stable = stableTermHues(data.lanes.leaderships);
+  const hues: TermHues = (term) => (data.greyTerms?.includes(term) ? GREY_HUE : stable(term));
+  const labelledTerms = new Set<number>();
+  const termRows = assignLeaderRows(data.pieces);
+  const rowCount = row.height >= 2 * data.rows.labelHeight ? 2 : 1;
+  for (const interval of leaderIntervalsBetween(data.pieces, window.start, endAt)) {
+    const left = Math.max(-2, data.xOf(interval.from));
+    const right = Math.min(data.xOf(endAt), data.xOf(interval.to), data.width + 2);
     const box = { left, right, top: row.top, height: row.height };
-    const { leaderships } = piece;
+    const { leaderships } = interval;
     const height = row.height / Math.max(rowCount, leaderships.length);
     const keepsRows = leaderships.every(({ term }) => (termRows.get(term) ?? 0) < rowCount);
     const isCrowded = leaderships.length > rowCount;
     if (leaderships.length === 0) paintGap(context, ink, { ...box, height });
-    for (const [place, one] of leaderships.entries()) {
-      const bar = { ...box, top: row.top + height * (keepsRows ? (termRows.get(one.term) ?? 0) : place), height };
-      paintTermBar(context, ink, hues(one.term), bar);
-      if (!isCrowded && !named.has(one.term) && paintName(context, ink, one, hues(one.term), bar)) named.add(one.term);
+    for (const [index, leadership] of leaderships.entries()) {
+      const bar = {
+        ...box,
+        top: row.top + height * (keepsRows ? (termRows.get(leadership.term) ?? 0) : index),
+        height,
+      };
+      paintTermBar(context, ink, hues(leadership.term), bar);
+      if (
+        !isCrowded &&
+        !labelledTerms.has(leadership.term) &&
+        paintName(context, ink, leadership, hues(leadership.term), bar)
+      )
+        labelledTerms.add(leadership.term);
     }
     if (isCrowded) paintNumbers(context, ink, leaderships, box);
   }
@@ -55,41 +64,41 @@ const shardHues = new WeakMap<readonly LeaderInterval[], TermHues>();
 /** Draws the leaders and write outages of each shard as a thin row, with the shard's name if there is space. */
 export function paintShardLeaders(
   context: CanvasRenderingContext2D,
-  picture: AxisPaintData,
+  data: AxisPaintData,
   shards: readonly (readonly LeaderInterval[])[],
 ): void {
-  const { window, now, ink, xOf } = picture;
-  const { band } = picture.rows;
-  const until = Math.min(now, window.start + window.span);
+  const { window, now, ink, xOf } = data;
+  const { band } = data.rows;
+  const endAt = Math.min(now, window.start + window.span);
   const height = band.height / shards.length;
-  for (const [shard, pieces] of shards.entries()) {
-    const hues = shardHues.get(pieces) ?? stableTermHues(pieces.flatMap(({ leaderships }) => leaderships));
-    shardHues.set(pieces, hues);
+  for (const [shard, intervals] of shards.entries()) {
+    const hues = shardHues.get(intervals) ?? stableTermHues(intervals.flatMap(({ leaderships }) => leaderships));
+    shardHues.set(intervals, hues);
     const row = { top: band.top + shard * height, height: Math.max(1, height - 1.5) };
-    for (const { from, to, leaderships } of leaderIntervalsBetween(pieces, window.start, until)) {
+    for (const { from, to, leaderships } of leaderIntervalsBetween(intervals, window.start, endAt)) {
       const [newest] = leaderships;
       if (newest === undefined) continue;
       const left = Math.max(-2, xOf(from));
-      const right = Math.min(xOf(until), xOf(to));
+      const right = Math.min(xOf(endAt), xOf(to));
       context.fillStyle = ink.edge[hues(newest.term)] ?? ink.ink;
       context.fillRect(left, row.top, Math.max(1, right - left), row.height);
     }
-    paintShardOutages(context, picture, shard, row);
+    paintShardOutages(context, data, shard, row);
     if (height >= MIN_LABELLED_HEIGHT_PX) paintShardName(context, ink, shardName(shard), row.top, height);
   }
 }
 
 function paintShardName(
   context: CanvasRenderingContext2D,
-  ink: Palette,
+  palette: Palette,
   name: string,
   top: number,
   height: number,
 ): void {
-  context.font = ink.strong;
-  context.fillStyle = ink.panel;
-  context.fillRect(0, top, textWidth(context, ink, "strong", name) + 10, height);
-  context.fillStyle = ink.ink;
+  context.font = palette.strong;
+  context.fillStyle = palette.panel;
+  context.fillRect(0, top, textWidth(context, palette, "strong", name) + 10, height);
+  context.fillStyle = palette.ink;
   context.fillText(name, 4, top + height / 2);
 }
 
@@ -100,8 +109,8 @@ interface Box {
   readonly height: number;
 }
 
-function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right, top, height }: Box): void {
-  context.strokeStyle = ink.lineStrong;
+function paintGap(context: CanvasRenderingContext2D, palette: Palette, { left, right, top, height }: Box): void {
+  context.strokeStyle = palette.lineStrong;
   context.lineWidth = 1;
   context.setLineDash([2, 3]);
   context.beginPath();
@@ -115,40 +124,43 @@ function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right
 
 function paintTermBar(
   context: CanvasRenderingContext2D,
-  ink: Palette,
+  palette: Palette,
   hue: number,
   { left, right, top, height }: Box,
 ): void {
   // Whole pixels leave no seam between two intervals of one term.
   const x = Math.round(left);
   const width = Math.max(1, Math.round(right) - x);
-  context.fillStyle = ink.edge[hue] ?? ink.ink;
+  context.fillStyle = palette.edge[hue] ?? palette.ink;
   context.fillRect(x, top, width, height);
-  context.fillStyle = ink.hue[hue] ?? ink.ink;
+  context.fillStyle = palette.hue[hue] ?? palette.ink;
   context.fillRect(x, top + 1, width, height - 2);
 }
 
 /** Writes term and leader in the longest form that fits. Returns true if that form names the leader. */
 function paintName(
   context: CanvasRenderingContext2D,
-  ink: Palette,
+  palette: Palette,
   leadership: Leadership,
   hue: number,
   box: Box,
 ): boolean {
   const left = Math.max(0, box.left);
-  const room = box.right - left;
+  const availableWidth = box.right - left;
   const leader = nameLeader(leadership);
-  context.font = ink.strong;
+  context.font = palette.strong;
   const text = [
     `term ${leadership.term}, leader ${leader}`,
     `term ${leadership.term}, ${leader}`,
     `term ${leadership.term}`,
     `${leadership.term}`,
-  ].find((one) => textWidth(context, ink, "strong", one) + (one.length > 4 ? 2 * TEXT_MARGIN : 4) <= room);
+  ].find(
+    (candidate) =>
+      textWidth(context, palette, "strong", candidate) + (candidate.length > 4 ? 2 * TEXT_MARGIN : 4) <= availableWidth,
+  );
   if (text === undefined) return false;
-  const margin = Math.min(TEXT_MARGIN, (room - textWidth(context, ink, "strong", text)) / 2);
-  context.fillStyle = ink.on[hue] ?? ink.ink;
+  const margin = Math.min(TEXT_MARGIN, (availableWidth - textWidth(context, palette, "strong", text)) / 2);
+  context.fillStyle = palette.on[hue] ?? palette.ink;
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
   return text.endsWith(leader);
 }
@@ -156,23 +168,23 @@ function paintName(
 /** Labels concurrent leaders whose stripes are too thin for text. The names share one box, top stripe first. */
 function paintNumbers(
   context: CanvasRenderingContext2D,
-  ink: Palette,
+  palette: Palette,
   leaderships: readonly Leadership[],
   box: Box,
 ): void {
   const left = Math.max(0, box.left) + 5;
   const names = leaderships.map(nameLeader);
-  const full = leaderships.map((span) => `${nameLeader(span)} in term ${span.term}`).join(", ");
-  context.font = ink.strong;
-  const labels = [`leaders: ${full}`, `leaders ${names.join(" and ")}`, names.join(", ")];
-  const shown = labels.find((one) => textWidth(context, ink, "strong", one) + 18 <= box.right - left);
-  if (shown === undefined) return;
-  context.fillStyle = ink.panel;
+  const fullLabel = leaderships.map((span) => `${nameLeader(span)} in term ${span.term}`).join(", ");
+  context.font = palette.strong;
+  const labels = [`leaders: ${fullLabel}`, `leaders ${names.join(" and ")}`, names.join(", ")];
+  const fittingLabel = labels.find((label) => textWidth(context, palette, "strong", label) + 18 <= box.right - left);
+  if (fittingLabel === undefined) return;
+  context.fillStyle = palette.panel;
   context.beginPath();
-  context.roundRect(left, box.top + 2, textWidth(context, ink, "strong", shown) + 10, box.height - 4, 3);
+  context.roundRect(left, box.top + 2, textWidth(context, palette, "strong", fittingLabel) + 10, box.height - 4, 3);
   context.fill();
-  context.fillStyle = ink.ink;
-  context.fillText(shown, left + 5, box.top + box.height / 2 + 1);
+  context.fillStyle = palette.ink;
+  context.fillText(fittingLabel, left + 5, box.top + box.height / 2 + 1);
 }
 
 function nameLeader({ from, replicaId }: Leadership): string {

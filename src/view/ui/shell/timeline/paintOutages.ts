@@ -52,19 +52,19 @@ function paintBar(
   context.strokeRect(left + 0.5, top + 0.5, right - left - 1, height - 1);
 }
 
-/** Writes the longest label that fits inside the bar, or else in the free space before it, from `freeFrom` on. */
+/** Writes the longest label that fits inside the bar, or else in the free space before it, from `minX` on. */
 function paintLabel(
   context: CanvasRenderingContext2D,
   { ink, outages, now }: AxisPaintData,
   { bar, left, right }: PlacedBar,
   { top, height }: AxisRow,
-  freeFrom: number,
+  minX: number,
 ): void {
   for (const label of listOutageLabels(bar, outages.knownUntil ?? now)) {
     const width = textWidth(context, ink, "strong", label) + 2 * TEXT_MARGIN;
     const isInside = width + 2 <= right - left;
     // The extra margin keeps a label nearer to its own bar than to the previous bar.
-    if (!isInside && width + 2 * TEXT_MARGIN > left - freeFrom) continue;
+    if (!isInside && width + 2 * TEXT_MARGIN > left - minX) continue;
     // The label's background covers the hatching, or the lag that rises behind the row.
     const isOnAmber = isInside && !bar.isSlow;
     context.fillStyle = isOnAmber ? ink.amber : ink.panel;
@@ -78,21 +78,21 @@ function paintLabel(
 }
 
 /** Draws the row of outages below the leaders. */
-export function paintOutageRow(context: CanvasRenderingContext2D, picture: AxisPaintData): void {
-  const { outages, rows, ink } = picture;
+export function paintOutageRow(context: CanvasRenderingContext2D, data: AxisPaintData): void {
+  const { outages, rows, ink } = data;
   const row = { top: rows.outages.top + 1, height: rows.outages.height - 1 };
-  let freeFrom = 0;
-  for (const placed of placeBars(picture, outages.overall)) {
-    paintBar(context, picture, placed, row);
+  let minX = 0;
+  for (const bar of placeBars(data, outages.overall)) {
+    paintBar(context, data, bar, row);
     if (row.height < MIN_LABELLED_HEIGHT) continue;
-    const followsOmitted = outages.omitted > 0 && placed.bar === outages.overall[0];
-    paintLabel(context, picture, placed, row, followsOmitted ? placed.left : freeFrom);
-    freeFrom = placed.right;
+    const followsOmitted = outages.omitted > 0 && bar.bar === outages.overall[0];
+    paintLabel(context, data, bar, row, followsOmitted ? bar.left : minX);
+    minX = bar.right;
   }
   const [oldest] = outages.overall;
   if (outages.omitted === 0 || oldest === undefined || row.height < MIN_LABELLED_HEIGHT) return;
   const note = describeOmittedOutages(outages.omitted);
-  if (textWidth(context, ink, "label", note) + TEXT_MARGIN > picture.xOf(oldest.from)) return;
+  if (textWidth(context, ink, "label", note) + TEXT_MARGIN > data.xOf(oldest.from)) return;
   context.font = ink.label;
   context.fillStyle = ink.ink2;
   context.fillText(note, 0, row.top + row.height / 2);
@@ -101,14 +101,14 @@ export function paintOutageRow(context: CanvasRenderingContext2D, picture: AxisP
 /** Draws a shard's outages over its row of leaders, which is too thin for labels. A brief axis leaves gaps. */
 export function paintShardOutages(
   context: CanvasRenderingContext2D,
-  picture: AxisPaintData,
+  data: AxisPaintData,
   shard: number,
   row: AxisRow,
 ): void {
   // Whole pixels include the row's antialiased edges.
   const [top, bottom] = [Math.floor(row.top), Math.ceil(row.top + row.height)];
-  for (const placed of placeBars(picture, picture.outages.byShard[shard] ?? [])) {
-    if (picture.rows.isBrief) context.clearRect(placed.left, top, placed.right - placed.left, bottom - top);
-    else paintBar(context, picture, placed, row);
+  for (const bar of placeBars(data, data.outages.byShard[shard] ?? [])) {
+    if (data.rows.isBrief) context.clearRect(bar.left, top, bar.right - bar.left, bottom - top);
+    else paintBar(context, data, bar, row);
   }
 }

@@ -20,27 +20,27 @@ const LABEL_GAP_PX = 6;
 /** Peaks share a label only if their values differ by at most this share. */
 const MAX_MERGED_DIFFERENCE = 0.05;
 
-/** Finds the end of each replica's peak of at least `least`, highest first. Peaks that coincide are merged. */
+/** Finds the end of each replica's peak of at least `minPeak`, highest first. Peaks that coincide are merged. */
 export function findPeaks(
   { columns, heightOf }: Pick<LineShape, "columns" | "heightOf">,
-  least: number,
+  minPeak: number,
 ): readonly Peak[] {
   const peaks: Peak[] = [];
   for (const [slot, values] of columns.lines.entries()) {
     let [value, x] = [0, 0];
     for (let column = 0; column < columns.count; column += 1) {
-      const [here, place] = [values[column] ?? 0, columns.xs[column] ?? 0];
-      if (here >= value && place >= 0) [value, x] = [here, place];
+      const [columnValue, columnX] = [values[column] ?? 0, columns.xs[column] ?? 0];
+      if (columnValue >= value && columnX >= 0) [value, x] = [columnValue, columnX];
     }
-    if (value < least) continue;
+    if (value < minPeak) continue;
     const y = heightOf(value);
-    const same = peaks.find(
+    const samePeak = peaks.find(
       (peak) =>
         Math.hypot(peak.x - x, peak.y - y) < MERGE_DISTANCE_PX &&
         Math.abs(peak.value - value) <= MAX_MERGED_DIFFERENCE * value,
     );
-    if (same === undefined) peaks.push({ slots: [slot], value, x, y });
-    else same.slots.push(slot);
+    if (samePeak === undefined) peaks.push({ slots: [slot], value, x, y });
+    else samePeak.slots.push(slot);
   }
   return peaks.toSorted((a, b) => b.value - a.value);
 }
@@ -57,19 +57,19 @@ export function placePeakLabel(
 ): number | undefined {
   const { count, xs, extreme } = columns;
   const space = length + 2 * LABEL_GAP_PX;
-  const isHigh = (column: number) => heightOf(extreme[column] ?? 0) < bottom;
+  const reachesLabel = (column: number) => heightOf(extreme[column] ?? 0) < bottom;
   // A backlog builds up slowly and ends suddenly, so the nearest free space is usually to the right of its peak.
-  let after = peakX;
-  for (let column = 0; column < count && (xs[column - 1] ?? 0) < after + space; column += 1) {
-    if (isHigh(column)) after = Math.max(after, column + 1 < count ? (xs[column + 1] ?? end) : end);
+  let rightX = peakX;
+  for (let column = 0; column < count && (xs[column - 1] ?? 0) < rightX + space; column += 1) {
+    if (reachesLabel(column)) rightX = Math.max(rightX, column + 1 < count ? (xs[column + 1] ?? end) : end);
   }
-  if (after + space <= end && after - peakX < space) return after + LABEL_GAP_PX;
-  let before = peakX;
+  if (rightX + space <= end && rightX - peakX < space) return rightX + LABEL_GAP_PX;
+  let leftX = peakX;
   for (let column = count - 1; column >= 0; column -= 1) {
-    if (isHigh(column)) before = Math.min(before, xs[column - 1] ?? 0);
-    else if ((xs[column] ?? 0) < before - space) break;
+    if (reachesLabel(column)) leftX = Math.min(leftX, xs[column - 1] ?? 0);
+    else if ((xs[column] ?? 0) < leftX - space) break;
   }
-  return before >= space ? before - LABEL_GAP_PX - length : undefined;
+  return leftX >= space ? leftX - LABEL_GAP_PX - length : undefined;
 }
 
 /**
@@ -82,7 +82,7 @@ export function paintPeakLabels(
   row: AxisRow,
   { shape, least, format }: { shape: LineShape; least: number; format: (value: number) => string },
 ): void {
-  const taken: { left: number; right: number }[] = [];
+  const occupied: { left: number; right: number }[] = [];
   const { xs, count, extreme } = shape.columns;
   const visible = { ...shape, end: Math.min(width, shape.end) };
   context.font = ink.label;
@@ -98,8 +98,8 @@ export function paintPeakLabels(
     const left = placePeakLabel(visible, peak.x, length, top + rows.labelHeight);
     if (left === undefined) continue;
     const right = left + length + LABEL_GAP_PX;
-    if (taken.some((other) => other.left < right && left < other.right)) continue;
-    taken.push({ left, right });
+    if (occupied.some((span) => span.left < right && left < span.right)) continue;
+    occupied.push({ left, right });
     context.fillText(text, left, top + rows.labelHeight / 2);
   }
 }

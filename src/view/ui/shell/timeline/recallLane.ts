@@ -15,30 +15,30 @@ const STYLE = { rowOf: ({ recall }: RecallSample) => recall, keeps: "lowest" } a
  * The lane of recall: for every replica, the share of the true neighbours that its searches find. The scale begins at
  * 90, 75, 50 or 0 %, depending on the lowest value. A dead replica has no line.
  */
-export function recallLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  const { recalls } = picture.lanes;
-  const { window, now, width } = picture;
-  const until = Math.min(now, window.start + window.span);
-  const source = visibleSamples(recalls, picture, until);
+export function recallLane(data: AxisPaintData, row: AxisRow): CachedLane {
+  const { recalls } = data.lanes;
+  const { window, now, width } = data;
+  const endAt = Math.min(now, window.start + window.span);
+  const source = visibleSamples(recalls, data, endAt);
   const columns = downsampleToColumns(source, STYLE, window, width);
   const floor = recallFloor(extremeValue(columns, "lowest") ?? 1);
-  const heightOf = (share: number) => row.top + 6 + ((1 - share) / (1 - floor)) * (row.height - 8);
-  const shape = { columns, hasSteps: true, holds: true, heightOf, end: picture.xOf(now) };
+  const heightOf = (recall: number) => row.top + 6 + ((1 - recall) / (1 - floor)) * (row.height - 8);
+  const shape = { columns, hasSteps: true, holds: true, heightOf, end: data.xOf(now) };
   return {
     row,
     source,
     scale: floor,
     paintPast: (context, left) =>
-      withRowClip(context, picture, row, () => {
+      withRowClip(context, data, row, () => {
         const first = columnBefore(columns, left - SAMPLE_OVERDRAW_PX);
-        paintReplicaLines(context, picture, shape, first);
+        paintReplicaLines(context, data, shape, first);
         setLinePath(context, shape, columns.extreme, first);
-        strokeLine(context, picture.ink.ink2, 1.75);
-        paintHighlightedLine(context, picture, shape, first);
+        strokeLine(context, data.ink.ink2, 1.75);
+        paintHighlightedLine(context, data, shape, first);
       }),
     paintFrame: (context) => {
-      paintBaseline(context, picture, row);
-      paintScaleLabel(context, picture, row, `${Math.round(100 * floor)}–100%`);
+      paintBaseline(context, data, row);
+      paintScaleLabel(context, data, row, `${Math.round(100 * floor)}–100%`);
     },
   };
 }

@@ -24,9 +24,9 @@ export function paintHighlightedLine(
   shape: LineShape,
   first: number,
 ): void {
-  const own = emphasised === undefined ? undefined : shape.columns.lines[slotOf(emphasised)];
-  if (own === undefined) return;
-  setLinePath(context, shape, own, first);
+  const line = emphasised === undefined ? undefined : shape.columns.lines[slotOf(emphasised)];
+  if (line === undefined) return;
+  setLinePath(context, shape, line, first);
   strokeLine(context, ink.panel, 4);
   strokeLine(context, ink.ink, 1.75);
 }
@@ -38,10 +38,10 @@ export function setLinePath(context: LaneContext, shape: LineShape, values: Floa
 }
 
 /** For example, "r4 r1 r2 +2". The highlighted replica comes first. */
-export function formatReplicaNames(slots: readonly number[], emphasised: ReplicaId | undefined): string {
-  const own = emphasised === undefined ? -1 : slotOf(emphasised);
-  const ordered = slots.toSorted((a, b) => Number(b === own) - Number(a === own) || a - b);
-  const names = ordered.slice(0, MAX_NAMES_PER_LABEL).map((slot) => shownName(replicaId(slot + 1)));
-  const more = slots.length - names.length;
-  return more === 0 ? names.join(" ") : `${names.join(" ")} +${more}`;
+export function formatReplicaNames(slots: readonly number[], highlighted: ReplicaId | undefined): string {
+  const highlightedSlot = highlighted === undefined ? -1 : slotOf(highlighted);
+  const sortedSlots = slots.toSorted((a, b) => Number(b === highlightedSlot) - Number(a === highlightedSlot) || a - b);
+  const names = sortedSlots.slice(0, MAX_NAMES_PER_LABEL).map((slot) => shownName(replicaId(slot + 1)));
+  const omittedCount = slots.length - names.length;
+  return omittedCount === 0 ? names.join(" ") : `${names.join(" ")} +${omittedCount}`;
 }

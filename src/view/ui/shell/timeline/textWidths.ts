@@ -8,19 +8,19 @@ const widthCache = new WeakMap<Palette, Record<"label" | "strong", Map<string, n
 
 const MAX_CACHED_WIDTHS = 500;
 
-/** The width of `text` in CSS pixels, in the normal or bold font of `ink`. This may change the font of `context`. */
+/** The width of `text` in CSS pixels, in the normal or bold font of `palette`. This may change the font of `context`. */
 export function textWidth(
   context: CanvasRenderingContext2D,
-  ink: Palette,
+  palette: Palette,
   face: "label" | "strong",
   text: string,
 ): number {
-  const faces = widthCache.get(ink) ?? { label: new Map<string, number>(), strong: new Map<string, number>() };
-  widthCache.set(ink, faces);
+  const faces = widthCache.get(palette) ?? { label: new Map<string, number>(), strong: new Map<string, number>() };
+  widthCache.set(palette, faces);
   const widths = faces[face];
   const measured = widths.get(text);
   if (measured !== undefined) return measured;
-  context.font = ink[face];
+  context.font = palette[face];
   const { width } = context.measureText(text);
   if (widths.size >= MAX_CACHED_WIDTHS) widths.clear();
   widths.set(text, width);

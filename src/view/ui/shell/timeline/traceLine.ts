@@ -34,36 +34,36 @@ export function traceLine(
 ): void {
   let isDown = false;
   /** The position of the last column, the height of the line there, and the position up to which the line is drawn. */
-  let [x, y, drawn] = [0, 0, 0];
-  const drawTo = (until: number) => {
-    if (until - drawn < MIN_SEGMENT_PX) return;
-    pen.lineTo(until, y);
-    drawn = until;
+  let [x, y, pointCount] = [0, 0, 0];
+  const drawTo = (endX: number) => {
+    if (endX - pointCount < MIN_SEGMENT_PX) return;
+    pen.lineTo(endX, y);
+    pointCount = endX;
   };
-  const lift = (until: number) => {
-    drawTo(until);
-    if (floor !== undefined) pen.lineTo(drawn, floor);
+  const endLine = (endX: number) => {
+    drawTo(endX);
+    if (floor !== undefined) pen.lineTo(pointCount, floor);
     isDown = false;
   };
   for (let column = first; column < columns.count; column += 1) {
-    const place = columns.xs[column] ?? Number.NaN;
+    const columnX = columns.xs[column] ?? Number.NaN;
     const height = heightOf(values[column] ?? Number.NaN);
     if (Number.isNaN(height)) {
-      if (isDown) lift(holds ? place : x);
+      if (isDown) endLine(holds ? columnX : x);
     } else if (!isDown) {
-      if (floor === undefined) pen.moveTo(place, height);
+      if (floor === undefined) pen.moveTo(columnX, height);
       else {
-        pen.moveTo(place, floor);
-        pen.lineTo(place, height);
+        pen.moveTo(columnX, floor);
+        pen.lineTo(columnX, height);
       }
       isDown = true;
-      [y, drawn] = [height, place];
+      [y, pointCount] = [height, columnX];
     } else if (height !== y) {
-      drawTo(hasSteps ? place : x);
-      pen.lineTo(place, height);
-      [y, drawn] = [height, place];
+      drawTo(hasSteps ? columnX : x);
+      pen.lineTo(columnX, height);
+      [y, pointCount] = [height, columnX];
     }
-    x = place;
+    x = columnX;
   }
-  if (isDown) lift(Math.max(x, end));
+  if (isDown) endLine(Math.max(x, end));
 }

@@ -19,36 +19,39 @@ const MIN_SPEED_RATIO = 0.8;
 /** The playback speed in virtual seconds for each real second, and a function that changes it. */
 export function usePlaybackRate() {
   const services = useServices();
-  const known = useView((state) => state.playbackRate);
-  const [asked, setAsked] = useState<number>();
+  const storedRate = useView((state) => state.playbackRate);
+  const [requestedRate, setRequestedRate] = useState<number>();
   useEffect(() => {
-    if (asked === undefined) return;
-    if (isSameRate(asked, known)) {
-      setAsked(undefined);
+    if (requestedRate === undefined) return;
+    if (isSameRate(requestedRate, storedRate)) {
+      setRequestedRate(undefined);
       return;
     }
-    const timer = setTimeout(() => setAsked(undefined), CONFIRM_TIMEOUT_MS);
+    const timer = setTimeout(() => setRequestedRate(undefined), CONFIRM_TIMEOUT_MS);
     return () => clearTimeout(timer);
-  }, [asked, known]);
+  }, [requestedRate, storedRate]);
   const setRate = (rate: number) => {
-    setAsked(rate);
+    setRequestedRate(rate);
     void notifyOnError(services, () => services.session.setPlaybackRate(rate));
   };
-  return { rate: asked ?? known, setRate };
+  return { rate: requestedRate ?? storedRate, setRate };
 }
 
 /** The playback speed that the run reaches, if that has been clearly below `rate` for some time; else undefined. */
 export function useSpeedShortfall(rate: number): number | undefined {
-  const reached = useView(({ playing, playbackRate, reachedRate }) =>
+  const actualRate = useView(({ playing, playbackRate, reachedRate }) =>
     playing && isSameRate(playbackRate, rate) && reachedRate < MIN_SPEED_RATIO * playbackRate
       ? Number(reachedRate.toPrecision(2))
       : undefined,
   );
-  const [certainOf, setCertainOf] = useState<number>();
-  const isShort = reached !== undefined;
+  const [confirmedRate, setConfirmedRate] = useState<number>();
+  const fallsShort = actualRate !== undefined;
   useEffect(() => {
-    const timer = setTimeout(() => setCertainOf(isShort ? rate : undefined), isShort ? SHORTFALL_DELAY_MS : 0);
+    const timer = setTimeout(
+      () => setConfirmedRate(fallsShort ? rate : undefined),
+      fallsShort ? SHORTFALL_DELAY_MS : 0,
+    );
     return () => clearTimeout(timer);
-  }, [isShort, rate]);
-  return certainOf === rate ? reached : undefined;
+  }, [fallsShort, rate]);
+  return confirmedRate === rate ? actualRate : undefined;
 }

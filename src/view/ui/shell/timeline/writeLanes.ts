@@ -21,18 +21,17 @@ function heightOf(row: AxisRow, latency: number): number {
 }
 
 /** Plots each write where it finished: a dot at its latency, or a ring if it was not acknowledged. */
-export function writesLane(picture: AxisPaintData, row: AxisRow): CachedLane {
-  const { lanes, window } = picture;
-  const source = visibleSamples(lanes.writes, picture, window.start + window.span);
+export function writesLane(data: AxisPaintData, row: AxisRow): CachedLane {
+  const { lanes, window } = data;
+  const source = visibleSamples(lanes.writes, data, window.start + window.span);
   return {
     row,
     source,
     scale: MAX_LATENCY,
-    paintPast: (context, left) =>
-      withRowClip(context, picture, row, () => paintDots(context, picture, row, source, left)),
+    paintPast: (context, left) => withRowClip(context, data, row, () => paintDots(context, data, row, source, left)),
     paintFrame: (context) => {
-      paintBaseline(context, picture, row);
-      paintScaleLabel(context, picture, row, LATENCY_RANGE);
+      paintBaseline(context, data, row);
+      paintScaleLabel(context, data, row, LATENCY_RANGE);
     },
   };
 }
@@ -68,10 +67,10 @@ function bucketsOf({ lanes, window, now }: AxisPaintData): readonly WriteBucket[
 }
 
 /** Draws the median latency as a thin line and the 99th percentile as a thick one. */
-export function paintQuantiles(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {
-  const { ink, xOf, now } = picture;
-  const buckets = bucketsOf(picture);
-  const lay = (quantileOf: (bucket: WriteBucket) => number | undefined) => {
+export function paintQuantiles(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
+  const { ink, xOf, now } = data;
+  const buckets = bucketsOf(data);
+  const layOutQuantile = (quantileOf: (bucket: WriteBucket) => number | undefined) => {
     context.beginPath();
     for (const bucket of buckets) {
       const value = quantileOf(bucket);
@@ -80,22 +79,22 @@ export function paintQuantiles(context: CanvasRenderingContext2D, picture: AxisP
       context.lineTo(xOf(Math.min(bucket.from + bucket.length, now)), heightOf(row, value));
     }
   };
-  withRowClip(context, picture, row, () => {
-    lay(({ p50 }) => p50);
+  withRowClip(context, data, row, () => {
+    layOutQuantile(({ p50 }) => p50);
     strokeLine(context, ink.ink2, 1);
-    lay(({ p99 }) => p99);
+    layOutQuantile(({ p99 }) => p99);
     strokeLine(context, ink.ink, 2);
   });
-  paintBaseline(context, picture, row);
-  paintScaleLabel(context, picture, row, LATENCY_RANGE);
+  paintBaseline(context, data, row);
+  paintScaleLabel(context, data, row, LATENCY_RANGE);
 }
 
 /** Draws the share of writes that were acknowledged. The missing part up to 100 % is dark. */
-export function paintAvailability(context: CanvasRenderingContext2D, picture: AxisPaintData, row: AxisRow): void {
-  const { ink, xOf, now } = picture;
+export function paintAvailability(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
+  const { ink, xOf, now } = data;
   const height = row.height - 4;
-  withRowClip(context, picture, row, () => {
-    for (const { from, length, availability } of bucketsOf(picture)) {
+  withRowClip(context, data, row, () => {
+    for (const { from, length, availability } of bucketsOf(data)) {
       const left = xOf(from);
       const width = Math.max(1, Math.min(xOf(from + length), xOf(now)) - left);
       const missing = (1 - availability) * height;
@@ -107,6 +106,6 @@ export function paintAvailability(context: CanvasRenderingContext2D, picture: Ax
       context.fillRect(left, row.top + 3, width, missing);
     }
   });
-  paintBaseline(context, picture, row);
-  paintScaleLabel(context, picture, row, "0–100%");
+  paintBaseline(context, data, row);
+  paintScaleLabel(context, data, row, "0–100%");
 }

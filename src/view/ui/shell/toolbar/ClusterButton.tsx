@@ -28,8 +28,8 @@ export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode
     { letter: "W", value: writeQuorum, applies: waitsForW(cluster) },
     { letter: "R", value: readQuorum, applies: waitsForR(cluster) },
   ].filter(({ value }) => value !== defaultQuorumSize(replicaCount));
-  const formatLabel = (listed: typeof quorums): string =>
-    [title ?? [], size, listed.map(({ letter, value }) => `${letter} ${value}`)].flat().join(", ");
+  const formatLabel = (shownQuorums: typeof quorums): string =>
+    [title ?? [], size, shownQuorums.map(({ letter, value }) => `${letter} ${value}`)].flat().join(", ");
   const label = formatLabel(quorums.filter(({ applies }) => applies));
   return (
     <ToolbarShowsModes value={names === "size"}>

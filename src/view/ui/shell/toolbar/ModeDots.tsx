@@ -13,13 +13,13 @@ type ModeDot = "leader" | "copy" | "later";
 /** Returns at most five dots that illustrate the mode. */
 function getModeDots(cluster: ClusterConfig): readonly ModeDot[] {
   const total = Math.min(5, cluster.replicaCount);
-  const copies = Math.min(
+  const quorumSize = Math.min(
     total,
     Math.max(1, Math.round((replicasToAcknowledge(cluster) * total) / cluster.replicaCount)),
   );
-  return Array.from({ length: total }, (_, at) => {
-    if (at === 0 && hasLeader(cluster)) return "leader";
-    return at < copies ? "copy" : "later";
+  return Array.from({ length: total }, (_, index) => {
+    if (index === 0 && hasLeader(cluster)) return "leader";
+    return index < quorumSize ? "copy" : "later";
   });
 }
 
@@ -36,8 +36,8 @@ export function ModeDots({ cluster }: { readonly cluster: ClusterConfig }) {
   const dots = getModeDots(cluster);
   return (
     <svg width={dotsWidth(cluster)} height={18} aria-hidden="true">
-      {dots.map((dot, at) => (
-        <g key={at} transform={`translate(${at * DOT.step + 8.5} 9)`}>
+      {dots.map((dot, index) => (
+        <g key={index} transform={`translate(${index * DOT.step + 8.5} 9)`}>
           {dot === "leader" ? <circle r={DOT.ring} fill="none" stroke="currentColor" strokeWidth={1.8} /> : null}
           <circle
             r={DOT.radius}

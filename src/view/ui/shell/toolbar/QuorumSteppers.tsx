@@ -31,14 +31,14 @@ interface StepperProps {
   /** True when the number cannot be changed at present. */
   readonly isFixed: boolean;
   /** Called with 1 or -1. If the setting is off, the first press only turns it on. */
-  readonly onStep: (by: number) => void;
+  readonly onStep: (delta: number) => void;
 }
 
 /** A number with buttons to change it. At a limit, the button keeps the focus, and is announced as disabled. */
 function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }: StepperProps) {
-  const step = (by: number) => {
-    const next = isOff && by > 0 ? value : value + by;
-    return ariaButtonProps(!isFixed && next >= 1 && next <= max, () => onStep(by));
+  const step = (delta: number) => {
+    const next = isOff && delta > 0 ? value : value + delta;
+    return ariaButtonProps(!isFixed && next >= 1 && next <= max, () => onStep(delta));
   };
   return (
     <fieldset className="row">
@@ -83,11 +83,11 @@ function writeTip(cluster: ClusterConfig): string {
 
 /** The explanation of R, with the reason when it has no effect at present. */
 function readTip(cluster: ClusterConfig): string {
-  const what = "R: how many replicas must answer a read.";
+  const description = "R: how many replicas must answer a read.";
   const { readPolicy } = cluster;
-  if (waitsForR(cluster)) return what;
+  if (waitsForR(cluster)) return description;
   const now = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
-  return `${what} It applies only to quorum reads. Press + to switch to them. ${now}`;
+  return `${description} It applies only to quorum reads. Press + to switch to them. ${now}`;
 }
 
 function formatAnswerCount(readQuorum: number): string {
@@ -102,7 +102,7 @@ function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
   const services = useServices();
   const isPuzzle = useView(isPuzzleOpen);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const step = (by: number): void => void notifyOnError(services, () => stepReplicaCount(services, by));
+  const step = (delta: number): void => void notifyOnError(services, () => stepReplicaCount(services, delta));
   return (
     <Stepper
       letter="N"
@@ -124,19 +124,19 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
   const { readQuorum, replicaCount } = cluster;
   const isFixed = !waitsForW(cluster);
   // Steps start from the newest numbers, because the displayed ones may be outdated after two quick presses.
-  const stepWrite = (by: number) =>
+  const stepWrite = (delta: number) =>
     void changeConfig(services, ({ cluster: newest }) => {
-      const next = newest.writeQuorum + by;
+      const next = newest.writeQuorum + delta;
       if (!waitsForW(newest) || next < 1 || next > newest.replicaCount) return undefined;
       return { kind: "setQuorum", writeQuorum: next, readQuorum: newest.readQuorum };
     });
-  const stepRead = (by: number) =>
+  const stepRead = (delta: number) =>
     void changeConfig(
       services,
       ({ cluster: newest }) => {
         const { stalenessBound } = newest;
         if (!waitsForR(newest)) return { kind: "setPolicy", readPolicy: "quorum", stalenessBound };
-        const next = newest.readQuorum + by;
+        const next = newest.readQuorum + delta;
         if (next < 1 || next > newest.replicaCount) return undefined;
         return { kind: "setQuorum", writeQuorum: newest.writeQuorum, readQuorum: next };
       },
@@ -179,11 +179,11 @@ export function QuorumNotes({ cluster }: { readonly cluster: ClusterConfig }) {
   const shard = useView(({ sharded }) => sharded?.shown);
   const { loss, overlap } = getQuorumWarnings(shard === undefined ? cluster : { ...cluster, shard });
   const warnings = [loss, overlap].filter((warning) => warning !== undefined);
-  const overlaps = overlap === undefined && waitsForR(cluster);
-  if (warnings.length === 0 && !overlaps) return null;
+  const quorumsOverlap = overlap === undefined && waitsForR(cluster);
+  if (warnings.length === 0 && !quorumsOverlap) return null;
   return (
     <div className="line small wrap" role="status">
-      {overlaps ? (
+      {quorumsOverlap ? (
         <p className="row strong">
           <Check size={14} aria-hidden="true" />
           {`${replicasToAcknowledge(cluster)} + ${cluster.readQuorum} > ${cluster.replicaCount}: every read quorum overlaps every write quorum`}

@@ -24,12 +24,12 @@ interface ShardChoice {
 function listChoices({ sharded, config, clients }: ViewState): readonly ShardChoice[] {
   if (sharded === undefined || config === undefined) return [];
   const problems = diagnoseShards(sharded, config.cluster, clients);
-  const shards = sharded.shards.map((own, shard): ShardChoice => {
-    const why = problems[shard]?.why;
-    const { lost, pending } = classifyLosses(own);
-    const failed = countFailedWrites(own);
+  const shards = sharded.shards.map((shardFrame, shard): ShardChoice => {
+    const problem = problems[shard]?.why;
+    const { lost, pending } = classifyLosses(shardFrame);
+    const failed = countFailedWrites(shardFrame);
     const notes = [
-      ...(why === undefined ? [] : [`cannot write: ${why}`]),
+      ...(problem === undefined ? [] : [`cannot write: ${problem}`]),
       ...(lost === 0 ? [] : [plural(lost, "lost write")]),
       ...(pending === 0 ? [] : [`${plural(pending, "write")} at risk`]),
       ...(failed === 0 ? [] : [plural(failed, "failed write")]),
@@ -41,11 +41,11 @@ function listChoices({ sharded, config, clients }: ViewState): readonly ShardCho
 
 export default function ShardMenu(props: PopupProps): ReactNode {
   const choices = useEqualView(listChoices);
-  const opened = useView(({ shard }) => shard);
+  const openShard = useView(({ shard }) => shard);
   const showShard = useView((state) => state.showShard);
   return (
     <PopupMenu {...props} align="start">
-      <Menu.RadioGroup className="view-menu" aria-label="Shards" value={opened}>
+      <Menu.RadioGroup className="view-menu" aria-label="Shards" value={openShard}>
         {choices.map(({ shard, name, note }) => (
           <Menu.RadioItem
             key={name}

@@ -40,8 +40,8 @@ const COLLAPSE_LEVEL = { noWordmark: 1, noModes: 2, noLinks: 3, noView: 4, bare:
 export function Toolbar(): ReactNode {
   const cluster = useView((state) => state.config?.cluster);
   const view = useView((state) => state.view);
-  const isPage = isPageView(view);
-  const hasVerdict = useView((state) => !hidesVerdict(state)) && !isPage;
+  const isFullPage = isPageView(view);
+  const hasVerdict = useView((state) => !hidesVerdict(state)) && !isFullPage;
   const isEnlarged = useView(isScreenEnlarged);
   const bar = useRef<HTMLElement>(null);
   const content = useView(({ shard, sharded }) => [view, shard === undefined, sharded === undefined].join());
@@ -49,25 +49,25 @@ export function Toolbar(): ReactNode {
   const hasModes = level < COLLAPSE_LEVEL.noModes;
   const hasLinks = level < COLLAPSE_LEVEL.noLinks && !isEnlarged;
   const hasView = level < COLLAPSE_LEVEL.noView;
-  const isBare = level >= COLLAPSE_LEVEL.bare;
+  const isMinimal = level >= COLLAPSE_LEVEL.bare;
   return (
     <header
       ref={bar}
       className="app-bar row"
       data-folded={hasView && !hasModes ? "" : undefined}
       data-tight={hasView ? undefined : ""}
-      data-bare={isBare ? "" : undefined}
+      data-bare={isMinimal ? "" : undefined}
     >
       <h1 className={level < COLLAPSE_LEVEL.noWordmark ? "bar-wordmark bold" : "only-read"}>Replicascope</h1>
-      {isPage ? <BackToClusterButton /> : null}
-      {cluster === undefined || isPage ? null : (
+      {isFullPage ? <BackToClusterButton /> : null}
+      {cluster === undefined || isFullPage ? null : (
         <div className="bar-settings row">
           {hasModes ? <ModeSelector label="Replication mode" cluster={cluster} /> : null}
-          <ClusterButton cluster={cluster} names={hasModes ? "size" : isBare ? "mode" : "modeAndSize"} />
+          <ClusterButton cluster={cluster} names={hasModes ? "size" : isMinimal ? "mode" : "modeAndSize"} />
         </div>
       )}
       {hasView ? <ViewSwitcher isShort={view === "stage" || level > 0} /> : null}
-      {isPage ? null : <ShardSwitcher isShort={!hasView} />}
+      {isFullPage ? null : <ShardSwitcher isShort={!hasView} />}
       {hasVerdict ? <Verdict /> : null}
       <div className="row gap-0 last">
         {hasLinks ? (

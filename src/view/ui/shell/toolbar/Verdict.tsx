@@ -28,12 +28,12 @@ const COLLAPSE_LEVEL = { twoLines: 1, smallText: 2, short: 3 };
 function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
   // Until the mode meets a fault of its own, its zeros would suggest that the replayed faults cost nothing.
   const isUntested = result.replay === "excluded" && !hasHarmedWrites(result);
-  const replayed = useView(({ currentBranch }) => (isUntested ? currentBranch.modeSwitch?.replayed : undefined));
-  const qualifier = replayed !== undefined ? " replay" : result.replay === "included" ? " with replay" : "";
+  const replayedResult = useView(({ currentBranch }) => (isUntested ? currentBranch.modeSwitch?.replayed : undefined));
+  const qualifier = replayedResult !== undefined ? " replay" : result.replay === "included" ? " with replay" : "";
   return (
     <span>
       {SHORT_MODE_TITLES[result.mode]}
-      {isShort ? "" : qualifier}: <ModeFigures result={replayed ?? result} isShort={isShort} />
+      {isShort ? "" : qualifier}: <ModeFigures result={replayedResult ?? result} isShort={isShort} />
     </span>
   );
 }
@@ -43,20 +43,20 @@ export function Verdict(): ReactNode {
   const { state, label, short, description } = useEqualView(selectVerdict);
   const modes = useComparedModes();
   const openDialog = useView((view) => view.openDialog);
-  const [current, [other]] = [modes.at(-1), rankOtherModes(modes)];
-  const isSplit = current !== undefined && other !== undefined && state !== "broken" && state !== "conflict";
-  const slot = useRef<HTMLDivElement>(null);
+  const [current, [otherMode]] = [modes.at(-1), rankOtherModes(modes)];
+  const isSplit = current !== undefined && otherMode !== undefined && state !== "broken" && state !== "conflict";
+  const container = useRef<HTMLDivElement>(null);
   const level = useCollapseLevel(
-    slot,
+    container,
     COLLAPSE_LEVEL.short,
-    `${state} ${other?.mode} ${current?.mode} ${current && hasHarmedWrites(current)}`,
+    `${state} ${otherMode?.mode} ${current?.mode} ${current && hasHarmedWrites(current)}`,
   );
-  const isShort = level >= COLLAPSE_LEVEL.short;
+  const isCompact = level >= COLLAPSE_LEVEL.short;
   const Icon = ICONS[state];
   return (
     // The counts change several times a second, which is too often to announce.
     <div
-      ref={slot}
+      ref={container}
       className="bar-space row"
       role="status"
       aria-live={state === "broken" ? undefined : "off"}
@@ -69,19 +69,19 @@ export function Verdict(): ReactNode {
         data-state={isSplit ? "split" : state}
         data-stacked={isSplit && level >= COLLAPSE_LEVEL.twoLines ? "" : undefined}
         data-small={isSplit && level >= COLLAPSE_LEVEL.smallText ? "" : undefined}
-        data-short={isShort ? "" : undefined}
+        data-short={isCompact ? "" : undefined}
         aria-haspopup="dialog"
         title="Show all counts and guarantees"
         onClick={() => openDialog({ kind: "verdicts" })}
       >
         {isSplit ? (
           <>
-            <ModeLine result={other} isShort={isShort} /> <ModeLine result={current} isShort={isShort} />
+            <ModeLine result={otherMode} isShort={isCompact} /> <ModeLine result={current} isShort={isCompact} />
           </>
         ) : (
           <>
             <Icon size="1.1em" aria-hidden="true" />
-            {isShort ? short : label}
+            {isCompact ? short : label}
           </>
         )}
       </button>

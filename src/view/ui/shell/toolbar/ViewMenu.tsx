@@ -41,9 +41,9 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
 const ADVANCED_VIEWS: readonly ViewName[] = ["load", "backups", "drill"];
 
 function ViewGroup({ label, names }: { readonly label: string; readonly names: readonly ViewName[] }): ReactNode {
-  const shown = useView(({ view }) => getViewName(view));
+  const currentView = useView(({ view }) => getViewName(view));
   return names.length === 0 ? null : (
-    <Menu.RadioGroup className="view-menu" aria-label={label} value={shown}>
+    <Menu.RadioGroup className="view-menu" aria-label={label} value={currentView}>
       {names.map((name) => (
         <ViewItem key={name} name={name} />
       ))}
@@ -55,13 +55,13 @@ function ViewGroup({ label, names }: { readonly label: string; readonly names: r
 export function ViewItems(): ReactNode {
   const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const marks = useAction("protocolMarks");
-  const shown = useView(({ view }) => getViewName(view));
-  const others = VIEW_NAMES.filter((name) => name !== shown);
+  const currentView = useView(({ view }) => getViewName(view));
+  const otherViews = VIEW_NAMES.filter((name) => name !== currentView);
   const unavailable = useView(
-    useShallow((state) => others.filter((name) => getUnavailableReason(getViewAction(name), state) !== undefined)),
+    useShallow((state) => otherViews.filter((name) => getUnavailableReason(getViewAction(name), state) !== undefined)),
   );
-  const advanced = others.filter((name) => ADVANCED_VIEWS.includes(name) && !unavailable.includes(name));
-  const common = VIEW_NAMES.filter((name) => !advanced.includes(name) && !unavailable.includes(name));
+  const advancedViews = otherViews.filter((name) => ADVANCED_VIEWS.includes(name) && !unavailable.includes(name));
+  const common = VIEW_NAMES.filter((name) => !advancedViews.includes(name) && !unavailable.includes(name));
   return (
     <>
       <CheckItem checked={showsProtocolMarks} onChange={marks.perform}>
@@ -73,7 +73,7 @@ export function ViewItems(): ReactNode {
       <Menu.Separator className="menu-line" />
       <ViewGroup label="Views" names={common} />
       <Submenu name="More views">
-        <ViewGroup label="Advanced views" names={advanced} />
+        <ViewGroup label="Advanced views" names={advancedViews} />
         <ViewGroup label="Unavailable views" names={unavailable} />
       </Submenu>
     </>

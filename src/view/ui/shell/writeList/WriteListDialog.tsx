@@ -48,7 +48,7 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
         {reached === undefined ? null : `${Math.floor((100 * reached) / now)}%`}
       </p>
     );
-  const unlisted = describeUnlisted(total, answer[list].length);
+  const unlistedText = describeUnlisted(total, answer[list].length);
   const cause = list === "failed" ? describeCommonestCause(answer.failed) : undefined;
   return (
     <>
@@ -64,7 +64,7 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
               ))}
         </ol>
       )}
-      {unlisted === undefined ? null : <p className="note">{unlisted}</p>}
+      {unlistedText === undefined ? null : <p className="note">{unlistedText}</p>}
     </>
   );
 }
@@ -93,7 +93,7 @@ export function WriteListDialog({ list }: { readonly list: WriteListName }) {
             { value: "lost", label: names.lost },
             { value: "failed", label: names.failed },
           ]}
-          onChoose={(chosen) => openDialog({ kind: "writes", list: chosen })}
+          onChoose={(choice) => openDialog({ kind: "writes", list: choice })}
         />
       )}
       {isWithheld || counts[list] === 0 ? null : <Writes list={list} onLeave={leave} />}

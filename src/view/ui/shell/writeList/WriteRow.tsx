@@ -33,7 +33,7 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
   const isSharded = useView((state) => state.sharded !== undefined);
   // A what-if preview is frozen, and a seek would go to the same time in the user's own run.
   const canSeek = useView((state) => state.preview === undefined);
-  const words = describeListedWrite(write, useNarrationContext(), isSharded);
+  const text = describeListedWrite(write, useNarrationContext(), isSharded);
   const { shard } = write;
   // Opening another shard would end the preview, too.
   const canExplain = useView((state) => canSeek || getShownShard(state) === shard);
@@ -42,20 +42,20 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
     onLeave();
     services.store.getState().askWhy({ kind: "fact", at, sequence }, shard);
   };
-  const show = async ({ at, sequence }: WriteMoment, label: string): Promise<void> => {
+  const showMoment = async ({ at, sequence }: WriteMoment, label: string): Promise<void> => {
     onLeave();
     await seekTo(services, { at, sequence, shard });
-    services.store.getState().notify(`${label}: ${words}.`);
+    services.store.getState().notify(`${label}: ${text}.`);
   };
   return (
     <li className="line-above pad-y-1 pad-x-1">
       <div className="row apart">
-        <p className="strong breaks">{words}</p>
+        <p className="strong breaks">{text}</p>
         {canExplain ? (
           <button
             type="button"
             className="link-button target fixed"
-            aria-label={`Why? ${outcome}: ${words}`}
+            aria-label={`Why? ${outcome}: ${text}`}
             onClick={explain}
           >
             Why?
@@ -73,8 +73,8 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
               key={label}
               type="button"
               className="link-button target"
-              aria-label={`${label}: ${words}. Go to this moment`}
-              onClick={() => void show(moment, label)}
+              aria-label={`${label}: ${text}. Go to this moment`}
+              onClick={() => void showMoment(moment, label)}
             >
               {label}
             </button>

@@ -9,17 +9,17 @@ import { useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
 export function usePausedRun(): () => void {
   const services = useServices();
   const close = useCloseDialog();
-  const resumes = useRef(false);
+  const shouldResume = useRef(false);
   useEffect(() => {
     const { store, session } = services;
-    resumes.current = store.getState().playing;
-    if (resumes.current) void notifyOnError(services, () => session.pause());
+    shouldResume.current = store.getState().playing;
+    if (shouldResume.current) void notifyOnError(services, () => session.pause());
     return () => {
-      if (resumes.current) void notifyOnError(services, () => session.play());
+      if (shouldResume.current) void notifyOnError(services, () => session.play());
     };
   }, [services]);
   return () => {
-    resumes.current = false;
+    shouldResume.current = false;
     close();
   };
 }

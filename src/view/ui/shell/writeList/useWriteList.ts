@@ -7,12 +7,12 @@ import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery
 /** The session replays for this long at a time, so a long replay shows its progress and ends when the list closes. */
 const REPLAY_BUDGET_MS = 250;
 
-/** The writes as of the playhead. `reached` is how far an unfinished replay has got. */
+/** The writes as of the playhead. `reachedAt` is how far an unfinished replay has got. */
 export function useWriteList({
   shard,
   omittedClients,
 }: WriteListQuestion): RunQueryResult<WriteList> & { readonly reached: Micros | undefined } {
-  const [reached, setReached] = useState<Micros>();
+  const [reachedAt, setReachedAt] = useState<Micros>();
   const isOpen = useRef(true);
   useEffect(() => {
     isOpen.current = true;
@@ -20,15 +20,15 @@ export function useWriteList({
       isOpen.current = false;
     };
   }, []);
-  const ask = useCallback(
+  const fetchList = useCallback(
     async (session: ClusterSession): Promise<WriteList> => {
       for (;;) {
         const list = await session.ask("writeList", { shard, omittedClients, budgetMs: REPLAY_BUDGET_MS });
-        setReached(list.reached);
+        setReachedAt(list.reached);
         if (list.reached === undefined || !isOpen.current) return list;
       }
     },
     [shard, omittedClients],
   );
-  return { ...useRunQuery(ask), reached };
+  return { ...useRunQuery(fetchList), reached: reachedAt };
 }

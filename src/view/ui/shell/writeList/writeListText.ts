@@ -40,7 +40,7 @@ export const FAILURE_LABELS: Readonly<Record<FailureStep, string>> = {
 const NO_OBSTACLE = "enough replicas were reachable, but no acknowledgement arrived in time";
 
 /** The drill describes whole outages that are over, but a single write can fail in the middle of one. */
-const OWN_CLAUSES: Readonly<Partial<Record<PhaseKind, string>>> = {
+const SINGLE_WRITE_CLAUSES: Readonly<Partial<Record<PhaseKind, string>>> = {
   election: "the client could reach no leader, and a new one had yet to be elected",
   findingLeader: "the client was still looking for the leader",
   metadataTimeout: "every write needs the leader of the metadata, and there was none",
@@ -54,7 +54,8 @@ const OWN_CLAUSES: Readonly<Partial<Record<PhaseKind, string>>> = {
 
 function findFailureClause({ outcome, cause, config }: FailedWrite): string {
   if (outcome === "skipped") return "the client already had too many requests waiting";
-  const clause = OWN_CLAUSES[cause] ?? PHASE_WORDING[cause]({ ...config, controllerName: "the controller" }).clause;
+  const clause =
+    SINGLE_WRITE_CLAUSES[cause] ?? PHASE_WORDING[cause]({ ...config, controllerName: "the controller" }).clause;
   return cause === "leaderTimeout" ? `the leader was unreachable, and ${clause}` : clause;
 }
 
@@ -64,9 +65,9 @@ export function explainFailure(write: FailedWrite): string {
 
 /** Undefined if all the writes have the same cause. */
 export function describeCommonestCause(writes: readonly FailedWrite[]): string | undefined {
-  const [most, other] = groupBy(writes, findFailureClause).toSorted((a, b) => b.length - a.length);
-  if (most === undefined || other === undefined) return undefined;
-  return `The most common cause (${most.length} of the ${writes.length} below): ${findFailureClause(most[0])}.`;
+  const [largestGroup, secondGroup] = groupBy(writes, findFailureClause).toSorted((a, b) => b.length - a.length);
+  if (largestGroup === undefined || secondGroup === undefined) return undefined;
+  return `The most common cause (${largestGroup.length} of the ${writes.length} below): ${findFailureClause(largestGroup[0])}.`;
 }
 
 export function explainLoss({ fate, cause }: LostWrite): string {
@@ -83,16 +84,17 @@ export function describeLosses({ lost, omittedLate, atRisk }: LossFigures): stri
     return atRisk === 0
       ? "No acknowledged write is lost at this moment."
       : `${plural(atRisk, "acknowledged write")} ${risk}.`;
-  const late = omittedLate > 0 ? `, plus ${formatCount(omittedLate)} that the drill counts as acknowledged late` : "";
-  const more = atRisk > 0 ? ` ${formatCount(atRisk)} more ${risk}.` : "";
-  return `${plural(lost, "acknowledged write is", "acknowledged writes are")} lost${late}.${more}`;
+  const lateSuffix =
+    omittedLate > 0 ? `, plus ${formatCount(omittedLate)} that the drill counts as acknowledged late` : "";
+  const riskSuffix = atRisk > 0 ? ` ${formatCount(atRisk)} more ${risk}.` : "";
+  return `${plural(lost, "acknowledged write is", "acknowledged writes are")} lost${lateSuffix}.${riskSuffix}`;
 }
 
 /** Accounts for the difference between a counter and its list. Undefined if there is none. */
-export function describeUnlisted(total: number, listed: number): string | undefined {
-  if (total <= listed) return undefined;
-  const rest = plural(total - listed, "more write is", "more writes are");
-  return listed === MAX_LISTED_WRITES
-    ? `The list shows only the newest ${formatCount(listed)}. ${rest} not shown.`
+export function describeUnlisted(total: number, listedCount: number): string | undefined {
+  if (total <= listedCount) return undefined;
+  const rest = plural(total - listedCount, "more write is", "more writes are");
+  return listedCount === MAX_LISTED_WRITES
+    ? `The list shows only the newest ${formatCount(listedCount)}. ${rest} not shown.`
     : `${rest} counted but not listed, because the simulator no longer has a record of the oldest writes.`;
 }

@@ -51,10 +51,10 @@ export function LessonsDialog() {
   const suggestedButton = useRef<HTMLButtonElement>(null);
   const { query, tab, scope } = filter;
   const matches = filterByScope(searchCatalog(rows, query), scope);
-  const shown = filterByTab(matches, tab);
+  const tabRows = filterByTab(matches, tab);
   const sequence = tab === "puzzle" ? puzzleNames : lessonNames;
-  const suggested = sequence.find((name) => rows.some((row) => row.name === name && !row.isDone)) ?? sequence[0];
-  const showsOwn = scope === "own" || (scope === "all" && (tab === "all" || tab === "lesson"));
+  const suggestedName = sequence.find((name) => rows.some((row) => row.name === name && !row.isDone)) ?? sequence[0];
+  const showsUserLessons = scope === "own" || (scope === "all" && (tab === "all" || tab === "lesson"));
   const applyFilter = (next: Partial<CatalogFilter>) => {
     setFilter({ ...NO_FILTER, ...next });
     if (panel.current !== null) panel.current.scrollTop = 0;
@@ -115,14 +115,14 @@ export function LessonsDialog() {
           onKeyDown={redirectTyping}
         >
           <p
-            className={shown.length === 0 && listsCatalogRows(scope) ? "catalog-heading quiet breaks" : "only-read"}
+            className={tabRows.length === 0 && listsCatalogRows(scope) ? "catalog-heading quiet breaks" : "only-read"}
             role="status"
           >
-            {describeResults(shown.length, filter)}
+            {describeResults(tabRows.length, filter)}
           </p>
-          <CatalogList rows={shown} suggested={suggested} suggestedRef={suggestedButton} />
+          <CatalogList rows={tabRows} suggested={suggestedName} suggestedRef={suggestedButton} />
           {scope === "lectures" ? <LectureList /> : null}
-          {showsOwn ? <UserLessonList query={query} /> : null}
+          {showsUserLessons ? <UserLessonList query={query} /> : null}
           <GlossaryMatches query={query} />
         </div>
       </div>

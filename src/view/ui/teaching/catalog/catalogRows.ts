@@ -34,12 +34,12 @@ function describeLesson(name: string): EntryDescription {
   if ("problem" in scenario) return { summary: scenario.problem };
   const { question, minutes } = scenario.lesson.facts;
   const guesses = loadCompletedLessons()[name];
-  const lead = hasRetiredGuess(name, guesses ?? []) ? "In an earlier version, you answered" : "You answered";
+  const prefix = hasRetiredGuess(name, guesses ?? []) ? "In an earlier version, you answered" : "You answered";
   return {
     summary: question,
     length: `${minutes} min`,
     isDone: guesses !== undefined,
-    result: guesses?.length ? `${lead}: ${guesses.join("; ")}` : undefined,
+    result: guesses?.length ? `${prefix}: ${guesses.join("; ")}` : undefined,
   };
 }
 
@@ -60,8 +60,8 @@ function describeCornerCase(name: string): EntryDescription {
   if (!scenario.ok) return { summary: scenario.problem };
   const { title, about, inputs, view } = scenario.value;
   const { replicaCount, mode, regions } = inputs.config.cluster;
-  const where = regions.length === 0 ? "" : ` in ${plural(regions.length, "region")}`;
-  const setup = `${plural(replicaCount, "replica")}${where}, ${mode}, seed ${inputs.config.seed}.`;
+  const regionSuffix = regions.length === 0 ? "" : ` in ${plural(regions.length, "region")}`;
+  const setup = `${plural(replicaCount, "replica")}${regionSuffix}, ${mode}, seed ${inputs.config.seed}.`;
   return {
     summary: summaryOfBuiltIn(name) ?? title,
     details: [about, `${setup} Starts at ${formatElapsed(view.at)}.`],

@@ -3,10 +3,10 @@ import { CureButtons } from "./CureButtons.tsx";
 import { FaultButton, isStopped, useVoters } from "./FaultButton.tsx";
 
 export function RecoveryButtons() {
-  const stopped = useVoters().find(isStopped);
+  const stoppedVoter = useVoters().find(isStopped);
   return (
     <>
-      {stopped === undefined ? null : <FaultButton replica={stopped} />}
+      {stoppedVoter === undefined ? null : <FaultButton replica={stoppedVoter} />}
       <div className="wide">
         <CureButtons isCompact />
       </div>

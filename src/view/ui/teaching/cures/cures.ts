@@ -7,7 +7,7 @@ import { changeRetries } from "../../../controllers/overload/changeRetries.ts";
 const BACKOFF = seconds(2);
 const RETRY_BUDGET = 0.1;
 
-interface Cure {
+interface OverloadRemedy {
   readonly label: string;
   /** The name of the setting, for places with little space. */
   readonly term: string;
@@ -15,7 +15,7 @@ interface Cure {
   readonly createCommand: (config: RunConfig, on: boolean) => OverloadCommand;
 }
 
-export const CURES: readonly Cure[] = [
+export const CURES: readonly OverloadRemedy[] = [
   {
     label: "Wait longer before a retry",
     term: "Backoff",

@@ -25,11 +25,11 @@ export function splitWords(text: string): readonly string[] {
   return text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
 }
 
-/** Whether `typed` is `word` with a regular ending, as in "vectors", "isolated", "importing" or "dropping". */
-function isInflectionOf(word: string, typed: string): boolean {
+/** Whether `queryWord` is `word` with a regular ending, as in "vectors", "isolated", "importing" or "dropping". */
+function isInflectionOf(word: string, queryWord: string): boolean {
   if (word.length <= 2) return false;
   const stems = [word, word.replace(/e$/, ""), word + word.slice(-1)];
-  return typed === `${word}s` || stems.some((stem) => typed === `${stem}ing` || typed === `${stem}ed`);
+  return queryWord === `${word}s` || stems.some((stem) => queryWord === `${stem}ing` || queryWord === `${stem}ed`);
 }
 
 function isNumber(word: string): boolean {
@@ -46,14 +46,17 @@ const FILLER_WORDS: ReadonlySet<string> = new Set(
 );
 
 /** A typed word matches the start of a word, or its base form. Numbers must match in full. */
-function containsWord(text: string, typed: string): boolean {
+function containsWord(text: string, queryWord: string): boolean {
   return splitWords(text).some((word) =>
-    isNumber(typed) ? word === typed : word.startsWith(typed.slice(0, STEM_LENGTH)) || isInflectionOf(word, typed),
+    isNumber(queryWord)
+      ? word === queryWord
+      : word.startsWith(queryWord.slice(0, STEM_LENGTH)) || isInflectionOf(word, queryWord),
   );
 }
 
-function matchItem<Item extends Searchable>(item: Item, typed: readonly string[]): Match<Item> | undefined {
-  const words = item.ignoresNumbers && !typed.every(isNumber) ? typed.filter((word) => !isNumber(word)) : typed;
+function matchItem<Item extends Searchable>(item: Item, queryWords: readonly string[]): Match<Item> | undefined {
+  const words =
+    item.ignoresNumbers && !queryWords.every(isNumber) ? queryWords.filter((word) => !isNumber(word)) : queryWords;
   const missing = words.filter((word) => !containsWord(item.title, word));
   if (missing.length === 0) {
     const [title, query] = [splitWords(item.title).join(" "), words.join(" ")];

@@ -41,25 +41,26 @@ interface ActionSelectorsProps {
 
 /** Edits what a lesson's button does, with one dropdown per action and an empty one for adding another. */
 export function ActionSelectors({ label, actions, cluster, onActions }: ActionSelectorsProps) {
-  const known = listActionOptions(cluster).map((one) => ({ ...one, value: JSON.stringify(one.action) }));
-  const shown: readonly (FileAction | undefined)[] = actions.length < MAX_ACTIONS ? [...actions, undefined] : actions;
-  return shown.map((action, at) => {
+  const options = listActionOptions(cluster).map((option) => ({ ...option, value: JSON.stringify(option.action) }));
+  const shownActions: readonly (FileAction | undefined)[] =
+    actions.length < MAX_ACTIONS ? [...actions, undefined] : actions;
+  return shownActions.map((action, index) => {
     const value = action === undefined ? "none" : JSON.stringify(action);
-    const isOther = action !== undefined && known.every((one) => one.value !== value);
-    const choose = (chosen: string) => {
-      const next = known.find((one) => one.value === chosen);
-      if (next !== undefined) onActions([...actions.slice(0, at), next.action, ...actions.slice(at + 1)]);
-      else if (chosen === "none") onActions(actions.toSpliced(at, 1));
+    const isCustom = action !== undefined && options.every((option) => option.value !== value);
+    const choose = (choice: string) => {
+      const next = options.find((option) => option.value === choice);
+      if (next !== undefined) onActions([...actions.slice(0, index), next.action, ...actions.slice(index + 1)]);
+      else if (choice === "none") onActions(actions.toSpliced(index, 1));
     };
     return (
       <SelectField
-        key={at}
-        label={at === 0 ? label : "and then"}
+        key={index}
+        label={index === 0 ? label : "and then"}
         value={value}
         choices={[
-          { value: "none", label: at === 0 ? "nothing" : "nothing else" },
-          ...(isOther ? [{ value, label: `from the file: ${String(action.do)}` }] : []),
-          ...known,
+          { value: "none", label: index === 0 ? "nothing" : "nothing else" },
+          ...(isCustom ? [{ value, label: `from the file: ${String(action.do)}` }] : []),
+          ...options,
         ]}
         onChoose={choose}
       />

@@ -12,7 +12,7 @@ import { listGuessOptions, removeReasonsForChoice, UNBOUNDED_RANGE } from "./Wro
 
 interface KindProps<Kind extends SceneQuestion["kind"]> {
   readonly ask: Extract<SceneQuestion, { kind: Kind }>;
-  readonly onAsk: (ask: SceneQuestion) => void;
+  readonly onAsk: (question: SceneQuestion) => void;
 }
 
 const MIN_CHOICES = 2;
@@ -25,45 +25,45 @@ export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
   const change = (at: number, choice: Choice) => onAsk({ ...ask, choices: choices.with(at, choice) });
   const remove = (at: number) => {
     const left = choices.toSpliced(at, 1);
-    const stays = Math.min(tempting > at ? tempting - 1 : tempting, left.length - 1);
-    onAsk({ ...ask, choices: left, tempting: stays, wrong: removeReasonsForChoice(ask, at) });
+    const nextTempting = Math.min(tempting > at ? tempting - 1 : tempting, left.length - 1);
+    onAsk({ ...ask, choices: left, tempting: nextTempting, wrong: removeReasonsForChoice(ask, at) });
   };
   const add = () => onAsk({ ...ask, choices: [...choices, { say: "", is: UNBOUNDED_RANGE }] });
   return (
     <fieldset className="rows gap-3">
       <legend className="small quiet">Choices (each is correct between its minimum and maximum)</legend>
-      {choices.map(({ say, is }, at) => {
-        const number = at + 1;
+      {choices.map(({ say, is }, index) => {
+        const number = index + 1;
         return (
           // The key changes with the number of choices, so that no field keeps the text of a removed one.
           <div className="rows gap-1" key={`${choices.length}-${number}`}>
-            <TextField label={`Choice ${number}`} value={say} onText={(text) => change(at, { say: text, is })} />
+            <TextField label={`Choice ${number}`} value={say} onText={(text) => change(index, { say: text, is })} />
             <div className="line ends">
               <RangeBoundField
                 label={`Minimum ${number}`}
                 value={is.low}
                 open={UNBOUNDED_RANGE.low}
-                onValue={(low) => change(at, { say, is: { ...is, low } })}
+                onValue={(low) => change(index, { say, is: { ...is, low } })}
               />
               <RangeBoundField
                 label={`Maximum ${number}`}
                 value={is.high}
                 open={UNBOUNDED_RANGE.high}
-                onValue={(high) => change(at, { say, is: { ...is, high } })}
+                onValue={(high) => change(index, { say, is: { ...is, high } })}
               />
               <label className="row gap-1 target">
                 <input
                   type="radio"
                   name={group}
-                  checked={at === tempting}
-                  onChange={() => onAsk({ ...ask, tempting: at })}
+                  checked={index === tempting}
+                  onChange={() => onAsk({ ...ask, tempting: index })}
                 />
                 <span>
                   tempting<span className="only-read">: choice {number}</span>
                 </span>
               </label>
               {choices.length > MIN_CHOICES ? (
-                <DeleteButton what={`choice ${number}`} onDelete={() => remove(at)} />
+                <DeleteButton what={`choice ${number}`} onDelete={() => remove(index)} />
               ) : null}
             </div>
           </div>
@@ -86,7 +86,7 @@ export function ReplicaAnswerFields({ ask, onAsk, cluster }: KindProps<"pick"> &
       label="Common wrong answer"
       value={String(ask.tempting)}
       choices={listGuessOptions(ask, cluster)}
-      onChoose={(tempting) => onAsk({ ...ask, tempting: Number(tempting) })}
+      onChoose={(choice) => onAsk({ ...ask, tempting: Number(choice) })}
     />
   );
 }
@@ -97,14 +97,14 @@ const MAX_MAGNITUDE = 1_000_000_000;
 export function NumericAnswerFields({ ask, onAsk }: KindProps<"number">) {
   const { scale, unit, near, tempting } = ask;
   const range = (label: string, min = -MAX_MAGNITUDE) => ({ label, unit, min, max: MAX_MAGNITUDE });
-  const scaled = (next: typeof scale) => {
+  const changeScale = (next: typeof scale) => {
     if (next.low >= next.high) return "The scale’s start must be less than its end.";
     return onAsk({ ...ask, scale: next });
   };
   return (
     <div className="columns rows gap-3 ends">
-      <NumberField range={range("Scale from")} value={scale.low} onValue={(low) => scaled({ ...scale, low })} />
-      <NumberField range={range("Scale to")} value={scale.high} onValue={(high) => scaled({ ...scale, high })} />
+      <NumberField range={range("Scale from")} value={scale.low} onValue={(low) => changeScale({ ...scale, low })} />
+      <NumberField range={range("Scale to")} value={scale.high} onValue={(high) => changeScale({ ...scale, high })} />
       <NumberField range={range("Tolerance", 0)} value={near} onValue={(value) => onAsk({ ...ask, near: value })} />
       <NumberField
         range={range("Common wrong answer")}

@@ -7,7 +7,7 @@ import "../lessons/lesson.css";
 interface CurveFieldsProps {
   readonly ask: DrawQuestion;
   readonly planned: PlannedScene | undefined;
-  readonly onAsk: (ask: SceneQuestion) => void;
+  readonly onAsk: (question: SceneQuestion) => void;
 }
 
 const MAX_VALUE = 1_000_000_000;
@@ -16,7 +16,7 @@ const MAX_VALUE = 1_000_000_000;
 export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
   const { highest, near, tempting } = ask;
   const unit = curveUnit(ask);
-  const take = (parts: Partial<DrawQuestion>) => onAsk({ ...ask, ...parts });
+  const update = (parts: Partial<DrawQuestion>) => onAsk({ ...ask, ...parts });
   const { at, answer } = planned ?? {};
   return (
     <>
@@ -24,12 +24,12 @@ export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
         <NumberField
           range={{ label: "Top of the scale", unit, min: 0.001, max: MAX_VALUE }}
           value={highest}
-          onValue={(value) => take({ highest: value, tempting: tempting.map((one) => Math.min(one, value)) })}
+          onValue={(value) => update({ highest: value, tempting: tempting.map((point) => Math.min(point, value)) })}
         />
         <NumberField
           range={{ label: "Average tolerance", unit, min: 0, max: MAX_VALUE }}
           value={near}
-          onValue={(value) => take({ near: value })}
+          onValue={(value) => update({ near: value })}
         />
       </div>
       {at === undefined || answer === undefined ? null : (
@@ -41,7 +41,7 @@ export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
               from={at}
               to={answer.reveal}
               drawn={tempting}
-              onDraw={(change) => take({ tempting: change(resampleCurve(tempting)) })}
+              onDraw={(change) => update({ tempting: change(resampleCurve(tempting)) })}
             />
           </div>
         </div>

@@ -59,19 +59,19 @@ interface OutcomeProps {
 }
 
 function OutcomeFields({ at, until, awaited, onUntil }: OutcomeProps) {
-  const chosen = typeof until === "number" ? undefined : until.next;
-  const known = awaited.map(({ next, at: reveal }) => ({
+  const awaitedEvent = typeof until === "number" ? undefined : until.next;
+  const eventChoices = awaited.map(({ next, at: reveal }) => ({
     value: next,
     label: `${EVENT_LABELS[next]}, ${formatClock(reveal)}`,
   }));
-  const isKnown = chosen === undefined || awaited.some(({ next }) => next === chosen);
-  const missing = isKnown ? [] : [{ value: chosen, label: EVENT_LABELS[chosen] }];
+  const isKnown = awaitedEvent === undefined || awaited.some(({ next }) => next === awaitedEvent);
+  const missing = isKnown ? [] : [{ value: awaitedEvent, label: EVENT_LABELS[awaitedEvent] }];
   return (
     <div className="columns rows gap-3 ends">
       <SelectField
         label="Reveal the answer"
-        value={chosen ?? "later"}
-        choices={[{ value: "later", label: "some time after the scene" }, ...known, ...missing]}
+        value={awaitedEvent ?? "later"}
+        choices={[{ value: "later", label: "some time after the scene" }, ...eventChoices, ...missing]}
         onChoose={(value) => onUntil(value === "later" ? after(at, DEFAULT_ANSWER_DELAY) : { next: value })}
       />
       {typeof until === "number" ? (
@@ -91,9 +91,9 @@ function createPlaceholderValidator({ provided }: SceneQuestion) {
     const names = ["answer", ...provided.map(({ name }) => name)];
     const unknown = [...text.matchAll(/\{([^{}]*)\}/g)]
       .map(([, name = ""]) => name)
-      .find((one) => !names.includes(one));
-    const known = names.map((name) => `{${name}}`).join(", ");
-    return unknown === undefined ? undefined : `Unknown placeholder {${unknown}}. You can use ${known}.`;
+      .find((name) => !names.includes(name));
+    const placeholders = names.map((name) => `{${name}}`).join(", ");
+    return unknown === undefined ? undefined : `Unknown placeholder {${unknown}}. You can use ${placeholders}.`;
   };
 }
 
@@ -102,7 +102,7 @@ interface QuestionFieldsProps {
   readonly planned: PlannedScene | undefined;
   readonly cluster: ClusterConfig;
   readonly unit: string;
-  readonly onAsk: (ask: SceneQuestion) => void;
+  readonly onAsk: (question: SceneQuestion) => void;
 }
 
 function RunAnswer({ ask, planned }: Pick<QuestionFieldsProps, "ask" | "planned">) {
@@ -143,7 +143,7 @@ function KindFields({ ask, planned, cluster, onAsk }: Omit<QuestionFieldsProps, 
 
 function QuestionFields({ ask, planned, cluster, unit, onAsk }: QuestionFieldsProps) {
   const kinds = answerKindsOf(ask.measure);
-  const become = (kind: SceneQuestion["kind"]) =>
+  const changeKind = (kind: SceneQuestion["kind"]) =>
     onAsk({
       ...ask,
       ...suggestedAnswerKind(kind, unit, planned?.answer?.value ?? Number.NaN),
@@ -160,7 +160,7 @@ function QuestionFields({ ask, planned, cluster, unit, onAsk }: QuestionFieldsPr
           label="Answer type"
           value={ask.kind}
           choices={kinds.map((kind) => ({ value: kind, label: kindLabels[kind] }))}
-          onChoose={become}
+          onChoose={changeKind}
         />
       ) : null}
       <KindFields ask={ask} planned={planned} cluster={cluster} onAsk={onAsk} />
@@ -176,7 +176,7 @@ function QuestionFields({ ask, planned, cluster, unit, onAsk }: QuestionFieldsPr
         lines={2}
         value={ask.after}
         check={createPlaceholderValidator(ask)}
-        onText={(words) => onAsk({ ...ask, after: words })}
+        onText={(text) => onAsk({ ...ask, after: text })}
       />
       <TextField label="Hint (optional)" value={ask.hint} onText={(hint) => onAsk({ ...ask, hint })} />
     </>
@@ -187,7 +187,7 @@ interface QuestionFormProps {
   readonly lesson: LessonDraft;
   readonly scene: Scene;
   readonly planned: PlannedScene | undefined;
-  readonly onAsk: (ask: SceneQuestion | undefined) => void;
+  readonly onAsk: (question: SceneQuestion | undefined) => void;
 }
 
 /** Edits a scene's question. Until the scene has one, it only lists the questions that can be asked. */
@@ -199,26 +199,31 @@ export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProp
   const { questions, awaited } = useQuestionOptions(lesson, at, until);
   if (at === undefined) return <p className="note">Finding this scene in the run…</p>;
   const { config } = lesson.inputs;
-  const all = listQuestionTemplates(config);
-  const placeOf = (asked: Measure) => all.findIndex(({ measure }) => isSameMeasure(measure, asked));
-  const own = ask && placeOf(ask.measure);
+  const templates = listQuestionTemplates(config);
+  const templateIndexOf = (target: Measure) => templates.findIndex(({ measure }) => isSameMeasure(measure, target));
+  const templateIndex = ask && templateIndexOf(ask.measure);
   const choices = (questions ?? []).map((question) => ({
     question,
-    value: `question-${placeOf(question.askable.measure)}`,
+    value: `question-${templateIndexOf(question.askable.measure)}`,
     label: `${question.askable.name}: ${formatMeasureValue(question.askable.measure, question.answer.value)}`,
   }));
-  const value = own === undefined ? "none" : `question-${own}`;
-  const isOffered = own === undefined || choices.some((choice) => choice.value === value);
-  const present = isOffered ? [] : [{ value, label: all[own]?.name ?? "The original question" }];
-  const choose = (chosen: string) => {
-    if (chosen === "none") return onAsk(undefined);
-    const question = choices.find((choice) => choice.value === chosen)?.question;
+  const value = templateIndex === undefined ? "none" : `question-${templateIndex}`;
+  const isListed = templateIndex === undefined || choices.some((choice) => choice.value === value);
+  const extraChoices = isListed ? [] : [{ value, label: templates[templateIndex]?.name ?? "The original question" }];
+  const choose = (chosenValue: string) => {
+    if (chosenValue === "none") return onAsk(undefined);
+    const question = choices.find((choice) => choice.value === chosenValue)?.question;
     if (question === undefined) return;
-    const fresh = suggestedQuestion(question, until);
-    if (ask === undefined) return onAsk(fresh);
+    const suggestion = suggestedQuestion(question, until);
+    if (ask === undefined) return onAsk(suggestion);
     // Keep any text that the author wrote for the previous question.
-    const isUsual = ask.words === "" || all.some(({ words }) => words === ask.words);
-    onAsk({ ...fresh, words: isUsual ? fresh.words : ask.words, because: ask.because, hint: ask.hint });
+    const hasDefaultText = ask.words === "" || templates.some(({ words }) => words === ask.words);
+    onAsk({
+      ...suggestion,
+      words: hasDefaultText ? suggestion.words : ask.words,
+      because: ask.because,
+      hint: ask.hint,
+    });
   };
   return (
     <fieldset className="pad-y-3 rows gap-3 line-above">
@@ -232,7 +237,7 @@ export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProp
       <SelectField
         label={questions === undefined ? "Finding possible questions…" : "What to ask (with this run’s answer)"}
         value={value}
-        choices={[{ value: "none", label: "no question" }, ...present, ...choices]}
+        choices={[{ value: "none", label: "no question" }, ...extraChoices, ...choices]}
         onChoose={choose}
       />
       {ask === undefined ? null : (
@@ -240,7 +245,7 @@ export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProp
           ask={ask}
           planned={planned}
           cluster={config.cluster}
-          unit={all[own ?? -1]?.unit ?? ""}
+          unit={templates[templateIndex ?? -1]?.unit ?? ""}
           onAsk={onAsk}
         />
       )}

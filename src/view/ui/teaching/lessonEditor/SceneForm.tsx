@@ -62,7 +62,7 @@ export function SceneForm({ lesson, scene, planned, focus, onScene }: SceneFormP
           choices={
             SPEEDS.some(({ value }) => value === speed) ? SPEEDS : [{ value: speed, label: `${speed}×` }, ...SPEEDS]
           }
-          onChoose={(chosen) => onScene({ ...scene, speed: Number(chosen) })}
+          onChoose={(choice) => onScene({ ...scene, speed: Number(choice) })}
         />
       </div>
       <QuestionForm lesson={lesson} scene={scene} planned={planned} onAsk={(ask) => onScene({ ...scene, ask })} />

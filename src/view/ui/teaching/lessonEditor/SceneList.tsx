@@ -14,34 +14,35 @@ interface SceneListProps {
   readonly onChange: (lesson: LessonDraft) => void;
 }
 
-function summarizeScene({ ask }: Scene, planned: PlannedScene | undefined): string {
+function summarizeScene({ ask }: Scene, plannedScene: PlannedScene | undefined): string {
   if (ask === undefined) return "says";
-  return planned?.answer === undefined ? "question" : `answer: ${formatSceneAnswer(ask, planned.answer)}`;
+  return plannedScene?.answer === undefined ? "question" : `answer: ${formatSceneAnswer(ask, plannedScene.answer)}`;
 }
 
 /** The scenes of a lesson in their order, with buttons to move and delete them. */
 export function SceneList({ lesson, plan, onChange }: SceneListProps) {
   const list = useRef<HTMLOListElement>(null);
-  const remove = (place: number) => {
+  const remove = (index: number) => {
     // A deleted scene takes its button with it, so the list gets the focus.
     list.current?.focus();
-    onChange(withoutScene(lesson, place));
+    onChange(withoutScene(lesson, index));
   };
   return (
     <ol className="rows" aria-label="Scenes" ref={list} tabIndex={-1}>
-      {lesson.scenes.map((scene, place) => {
-        const number = place + 1;
-        const planned = plan?.[place];
+      {lesson.scenes.map((scene, index) => {
+        const number = index + 1;
+        const plannedScene = plan?.[index];
         return (
-          <li key={number} className={`row gap-0 ${place === lesson.place ? "box" : "frame"}`}>
+          <li key={number} className={`row gap-0 ${index === lesson.place ? "box" : "frame"}`}>
             <button
               type="button"
               className="grow narrow rows gap-0 pad-y-1 pad-x-2"
-              aria-current={place === lesson.place ? "true" : undefined}
-              onClick={() => onChange({ ...lesson, place })}
+              aria-current={index === lesson.place ? "true" : undefined}
+              onClick={() => onChange({ ...lesson, place: index })}
             >
               <span className="small quiet">
-                {number}. {planned?.at === undefined ? "…" : formatClock(planned.at)}, {summarizeScene(scene, planned)}
+                {number}. {plannedScene?.at === undefined ? "…" : formatClock(plannedScene.at)},{" "}
+                {summarizeScene(scene, plannedScene)}
               </span>
               <span className="one-line">{scene.say === "" ? "no sentence yet" : scene.say}</span>
             </button>
@@ -49,15 +50,15 @@ export function SceneList({ lesson, plan, onChange }: SceneListProps) {
               name={`Move scene ${number} earlier`}
               Icon={ArrowUp}
               size={16}
-              {...ariaButtonProps(place > 0, () => onChange(withSceneMoved(lesson, place, -1)))}
+              {...ariaButtonProps(index > 0, () => onChange(withSceneMoved(lesson, index, -1)))}
             />
             <IconButton
               name={`Move scene ${number} later`}
               Icon={ArrowDown}
               size={16}
-              {...ariaButtonProps(number < lesson.scenes.length, () => onChange(withSceneMoved(lesson, place, 1)))}
+              {...ariaButtonProps(number < lesson.scenes.length, () => onChange(withSceneMoved(lesson, index, 1)))}
             />
-            <DeleteButton what={`scene ${number}`} onDelete={() => remove(place)} />
+            <DeleteButton what={`scene ${number}`} onDelete={() => remove(index)} />
           </li>
         );
       })}

@@ -21,28 +21,28 @@ export function keepGeneralReasons({ wrong = [] }: SceneQuestion): readonly Gues
   return left.length === 0 ? undefined : left;
 }
 
-/** The explanations after the choice at the index `place` was removed. Those for later choices move up by one. */
+/** The explanations after the choice at the index `index` was removed. Those for later choices move up by one. */
 export function removeReasonsForChoice(
   { wrong = [] }: SceneQuestion,
-  place: number,
+  index: number,
 ): readonly GuessReason[] | undefined {
   const left = wrong.flatMap((reason): GuessReason[] => {
     const { low } = reason.guesses;
-    if (isUnbounded(reason.guesses) || low < place) return [reason];
-    return low === place ? [] : [{ ...reason, guesses: { low: low - 1, high: low - 1 } }];
+    if (isUnbounded(reason.guesses) || low < index) return [reason];
+    return low === index ? [] : [{ ...reason, guesses: { low: low - 1, high: low - 1 } }];
   });
   return left.length === 0 ? undefined : left;
 }
 
 /** Returns dropdown options for the guesses that an explanation can refer to. */
-export function listGuessOptions(ask: SceneQuestion, { replicaCount }: ClusterConfig) {
-  if (ask.kind === "choose")
-    return ask.choices.map(({ say }, at) => ({
-      value: String(at),
-      label: say === "" ? `choice ${at + 1}` : `“${say}”`,
+export function listGuessOptions(question: SceneQuestion, { replicaCount }: ClusterConfig) {
+  if (question.kind === "choose")
+    return question.choices.map(({ say }, index) => ({
+      value: String(index),
+      label: say === "" ? `choice ${index + 1}` : `“${say}”`,
     }));
   const replicas = replicaIds(replicaCount).map((id) => ({ value: String(id), label: nameOf(id) }));
-  return ask.kind === "pick" ? [...replicas, { value: "0", label: "nobody" }] : [];
+  return question.kind === "pick" ? [...replicas, { value: "0", label: "nobody" }] : [];
 }
 
 interface OneProps extends Omit<WrongAnswerFieldsProps, "onAsk"> {
@@ -52,7 +52,7 @@ interface OneProps extends Omit<WrongAnswerFieldsProps, "onAsk"> {
 
 function GuessField({ ask, reason, cluster, onReason }: OneProps) {
   const { guesses } = reason;
-  const take = (range: NumberRange) => onReason({ ...reason, guesses: range });
+  const setRange = (range: NumberRange) => onReason({ ...reason, guesses: range });
   if (ask.kind === "number") {
     return (
       <div className="columns rows gap-3 ends">
@@ -60,13 +60,13 @@ function GuessField({ ask, reason, cluster, onReason }: OneProps) {
           label="Guesses from"
           value={guesses.low}
           open={UNBOUNDED_RANGE.low}
-          onValue={(low) => take({ ...guesses, low })}
+          onValue={(low) => setRange({ ...guesses, low })}
         />
         <RangeBoundField
           label="Guesses to"
           value={guesses.high}
           open={UNBOUNDED_RANGE.high}
-          onValue={(high) => take({ ...guesses, high })}
+          onValue={(high) => setRange({ ...guesses, high })}
         />
       </div>
     );
@@ -76,16 +76,16 @@ function GuessField({ ask, reason, cluster, onReason }: OneProps) {
       label="Show to students who guessed"
       value={isUnbounded(guesses) ? "every" : String(guesses.low)}
       choices={[{ value: "every", label: "any wrong answer" }, ...listGuessOptions(ask, cluster)]}
-      onChoose={(value) => take(value === "every" ? UNBOUNDED_RANGE : { low: Number(value), high: Number(value) })}
+      onChoose={(value) => setRange(value === "every" ? UNBOUNDED_RANGE : { low: Number(value), high: Number(value) })}
     />
   );
 }
 
-function OneReason(props: OneProps) {
+function ReasonFields(props: OneProps) {
   const { reason, cluster, check, onReason } = props;
   const { fact, cost, look, trial } = reason;
   const replicas = replicaIds(cluster.replicaCount);
-  const isOther = look !== undefined && replicas.every((id) => id !== look);
+  const isCustomTarget = look !== undefined && replicas.every((id) => id !== look);
   return (
     <>
       <GuessField {...props} />
@@ -106,7 +106,11 @@ function OneReason(props: OneProps) {
       <SelectField
         label="Where to see the evidence"
         value={look === undefined ? "none" : nameOf(look)}
-        choices={[{ value: "none", label: "nobody" }, ...(isOther ? [nameOf(look)] : []), ...replicas.map(nameOf)]}
+        choices={[
+          { value: "none", label: "nobody" },
+          ...(isCustomTarget ? [nameOf(look)] : []),
+          ...replicas.map(nameOf),
+        ]}
         onChoose={(name) =>
           onReason({
             ...reason,
@@ -140,34 +144,34 @@ interface WrongAnswerFieldsProps {
   readonly cluster: ClusterConfig;
   /** Returns an error message if the text has an unknown placeholder. */
   readonly check: (text: string) => string | undefined;
-  readonly onAsk: (ask: SceneQuestion) => void;
+  readonly onAsk: (question: SceneQuestion) => void;
 }
 
 /** The lesson shows the first explanation that matches the student's guess. */
 export function WrongAnswerFields({ ask, cluster, check, onAsk }: WrongAnswerFieldsProps) {
   const { wrong = [] } = ask;
-  const take = (reasons: readonly GuessReason[]) =>
+  const setReasons = (reasons: readonly GuessReason[]) =>
     onAsk({ ...ask, wrong: reasons.length === 0 ? undefined : reasons });
   const add = () =>
-    take([...wrong, { guesses: UNBOUNDED_RANGE, fact: "", cost: "", look: undefined, trial: undefined }]);
+    setReasons([...wrong, { guesses: UNBOUNDED_RANGE, fact: "", cost: "", look: undefined, trial: undefined }]);
   return (
     <>
-      {wrong.map((reason, at) => (
+      {wrong.map((reason, index) => (
         <fieldset
           className="rows gap-3"
           // The key changes with the number of explanations, so that no field keeps the text of a removed one.
-          key={`${wrong.length}-${at + 1}`}
+          key={`${wrong.length}-${index + 1}`}
         >
           <legend className="small quiet">
-            Wrong answer {at + 1}
-            <DeleteButton what={`wrong answer ${at + 1}`} onDelete={() => take(wrong.toSpliced(at, 1))} />
+            Wrong answer {index + 1}
+            <DeleteButton what={`wrong answer ${index + 1}`} onDelete={() => setReasons(wrong.toSpliced(index, 1))} />
           </legend>
-          <OneReason
+          <ReasonFields
             ask={ask}
             reason={reason}
             cluster={cluster}
             check={check}
-            onReason={(next) => take(wrong.with(at, next))}
+            onReason={(next) => setReasons(wrong.with(index, next))}
           />
         </fieldset>
       ))}

@@ -23,21 +23,27 @@ const MAX_TEXT_LENGTH = 1_000;
 
 export function TextField({ label, value, onText, lines = 1, focus, check }: TextFieldProps) {
   const [refused, setRefused] = useState<{ readonly text: string; readonly problem: string }>();
-  const take = (typed: string) => {
+  const accept = (input: string) => {
     // A text that contains only spaces counts as empty.
-    const text = typed.trim() === "" ? "" : typed;
+    const text = input.trim() === "" ? "" : input;
     const problem = check?.(text);
     setRefused(problem === undefined ? undefined : { text, problem });
     if (problem === undefined) onText(text);
   };
-  const shown = { className: "field-input", maxLength: MAX_TEXT_LENGTH, value: refused?.text ?? value };
+  const inputProps = { className: "field-input", maxLength: MAX_TEXT_LENGTH, value: refused?.text ?? value };
   return (
     <Field label={label} problem={refused?.problem}>
       {(control) =>
         lines === 1 ? (
-          <input {...control} {...shown} autoComplete="off" onChange={({ target }) => take(target.value)} />
+          <input {...control} {...inputProps} autoComplete="off" onChange={({ target }) => accept(target.value)} />
         ) : (
-          <textarea {...control} {...shown} ref={focus} rows={lines} onChange={({ target }) => take(target.value)} />
+          <textarea
+            {...control}
+            {...inputProps}
+            ref={focus}
+            rows={lines}
+            onChange={({ target }) => accept(target.value)}
+          />
         )
       }
     </Field>
@@ -56,15 +62,22 @@ interface RangeBoundFieldProps {
 /** A field for one end of a range of numbers. It is empty when the range has no limit on this side. */
 export function RangeBoundField({ label, value, open, onValue }: RangeBoundFieldProps) {
   const [problem, setProblem] = useState<string>();
-  const [typed, setTyped] = useState(Number.isFinite(value) ? String(value) : "");
-  const take = (text: string) => {
-    setTyped(text);
+  const [typedText, setTypedText] = useState(Number.isFinite(value) ? String(value) : "");
+  const accept = (text: string) => {
+    setTypedText(text);
     const parsed = parseNumber(text, { label, unit: "", min: -1e9, max: 1e9 });
     if (text.trim() === "") onValue(open);
     else if (parsed.ok) onValue(parsed.value);
     setProblem(parsed.ok || text.trim() === "" ? undefined : parsed.message);
   };
   return (
-    <InputField label={label} problem={problem} inputMode="decimal" placeholder="any" value={typed} onText={take} />
+    <InputField
+      label={label}
+      problem={problem}
+      inputMode="decimal"
+      placeholder="any"
+      value={typedText}
+      onText={accept}
+    />
   );
 }

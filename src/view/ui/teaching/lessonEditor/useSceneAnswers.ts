@@ -37,25 +37,25 @@ export function useSceneAnswers({ inputs, until }: LessonDraft, scenes: readonly
   const { planScenes } = useServices();
   const key = buildCacheKey(scenes);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key says all of the scenes that an answer depends on.
-  const order = useMemo(() => ({ inputs, scenes, until }), [inputs, until, key]);
-  const [done, setDone] = useState<PlanResult & { readonly order: typeof order }>();
+  const request = useMemo(() => ({ inputs, scenes, until }), [inputs, until, key]);
+  const [latest, setLatest] = useState<PlanResult & { readonly order: typeof request }>();
   useEffect(() => {
-    if (order.scenes.length === 0) return undefined;
+    if (request.scenes.length === 0) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    const tell = (found: PlanResult) => signal.aborted || setDone({ ...found, order });
+    const report = (result: PlanResult) => signal.aborted || setLatest({ ...result, order: request });
     const timer = setTimeout(() => {
-      planScenes(order.inputs, order.scenes, order.until, signal).then(
-        (plan) => tell({ plan, problem: undefined }),
-        (error: unknown) => tell({ plan: undefined, problem: errorMessage(error) }),
+      planScenes(request.inputs, request.scenes, request.until, signal).then(
+        (plan) => report({ plan, problem: undefined }),
+        (error: unknown) => report({ plan: undefined, problem: errorMessage(error) }),
       );
     }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
       controller.abort();
     };
-  }, [planScenes, order]);
-  return done?.order === order ? done : { plan: undefined, problem: undefined };
+  }, [planScenes, request]);
+  return latest?.order === request ? latest : { plan: undefined, problem: undefined };
 }
 
 /**
@@ -68,20 +68,20 @@ export interface QuestionOptions {
 
 /** Finds the questions that make sense if asked at `at` and answered at `until`. */
 export function useQuestionOptions(lesson: LessonDraft, at: Micros | undefined, until: SceneTime): QuestionOptions {
-  const askables = useMemo(() => listQuestionTemplates(lesson.inputs.config), [lesson.inputs.config]);
+  const templates = useMemo(() => listQuestionTemplates(lesson.inputs.config), [lesson.inputs.config]);
   const probes =
     at === undefined
       ? []
       : [
-          ...askables.map(({ measure }) => measuringScene(at, until, measure)),
+          ...templates.map(({ measure }) => measuringScene(at, until, measure)),
           ...AWAITABLE_EVENTS.map((next) => measuringScene(at, { next }, { of: "leader" })),
         ];
   const { plan } = useSceneAnswers(lesson, probes);
   const answers = plan?.map(({ answer }) => answer);
   return {
-    questions: answers && filterMeaningfulQuestions(askables, answers),
-    awaited: AWAITABLE_EVENTS.flatMap((next, place) => {
-      const reveal = answers?.[askables.length + place]?.reveal;
+    questions: answers && filterMeaningfulQuestions(templates, answers),
+    awaited: AWAITABLE_EVENTS.flatMap((next, index) => {
+      const reveal = answers?.[templates.length + index]?.reveal;
       return reveal === undefined ? [] : [{ next, at: reveal }];
     }),
   };

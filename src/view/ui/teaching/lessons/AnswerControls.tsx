@@ -30,13 +30,13 @@ export function ChoiceButton({ sign, say, onChoose }: ChoiceButtonProps) {
 function Buttons({ question }: { readonly question: Extract<SceneQuestion, { kind: "choose" | "pick" }> }) {
   const services = useServices();
   const replicas = useReplicaIds().map((id) => ({ digit: id, say: nameOf(id), guess: id }));
-  const all =
+  const options =
     question.kind === "choose"
-      ? question.choices.map(({ say }, at) => ({ digit: at + 1, say, guess: at }))
+      ? question.choices.map(({ say }, index) => ({ digit: index + 1, say, guess: index }))
       : [...replicas, { digit: 0, say: "nobody", guess: 0 }];
   return (
     <div className="line wrap" role="group" aria-label={question.words}>
-      {all.map(({ digit, say, guess }) => (
+      {options.map(({ digit, say, guess }) => (
         <ChoiceButton key={digit} sign={digit} say={say} onChoose={() => answerLessonQuestion(services, guess)} />
       ))}
     </div>

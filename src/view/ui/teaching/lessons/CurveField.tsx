@@ -52,18 +52,18 @@ function getPointerPosition({ currentTarget, clientX, clientY }: PointerEvent): 
 export function CurveField({ question, from, to, drawn, onDraw, onDone }: CurveFieldProps) {
   const { highest } = question;
   const points = resampleCurve(drawn);
-  const pen = useRef<FieldPoint>(undefined);
+  const lastPoint = useRef<FieldPoint>(undefined);
   const formatHandleTime = (handle: number) => {
-    const at = toSeconds(from) + ((toSeconds(to) - toSeconds(from)) * handle) / (CURVE_HANDLE_COUNT - 1);
-    return `${at.toFixed(1)} s`;
+    const timeInSeconds = toSeconds(from) + ((toSeconds(to) - toSeconds(from)) * handle) / (CURVE_HANDLE_COUNT - 1);
+    return `${timeInSeconds.toFixed(1)} s`;
   };
   const press = (event: KeyboardEvent, handle: number) => {
     const step = KEY_STEPS[event.key];
     if (event.key === "Enter" && onDone !== undefined) onDone();
     else if (step === undefined) return;
     else {
-      const moved = (value: number) => Math.min(highest, Math.max(0, value + step * highest));
-      onDraw((known) => moveCurveHandle(known, handle, moved(getHandleValue(known, handle))));
+      const nudge = (value: number) => Math.min(highest, Math.max(0, value + step * highest));
+      onDraw((current) => moveCurveHandle(current, handle, nudge(getHandleValue(current, handle))));
     }
     event.preventDefault();
     event.stopPropagation();
@@ -76,19 +76,19 @@ export function CurveField({ question, from, to, drawn, onDraw, onDone }: CurveF
       aria-description={`Up and Down move a handle, Tab goes to the next one${onDone === undefined ? "" : ", Enter submits the curve"}.`}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        const place = getPointerPosition(event);
-        pen.current = place;
-        onDraw((known) => moveNearestHandle(known, highest, place));
+        const point = getPointerPosition(event);
+        lastPoint.current = point;
+        onDraw((current) => moveNearestHandle(current, highest, point));
       }}
       onPointerMove={(event) => {
-        const before = pen.current;
-        if (before === undefined) return;
-        const place = getPointerPosition(event);
-        pen.current = place;
-        onDraw((known) => applyCurveStroke(known, highest, before, place));
+        const previous = lastPoint.current;
+        if (previous === undefined) return;
+        const point = getPointerPosition(event);
+        lastPoint.current = point;
+        onDraw((current) => applyCurveStroke(current, highest, previous, point));
       }}
       onLostPointerCapture={() => {
-        pen.current = undefined;
+        lastPoint.current = undefined;
       }}
     >
       <CurvePlot drawn={curvePath(points, highest)} />

@@ -13,7 +13,7 @@ export function FirstLessonLink() {
   const services = useServices();
   // The startup screen has the same link. If the user clicked it while the app was loading, start the lesson now.
   useEffect(() => {
-    if (takeEarlyInput((pressed) => pressed === FIRST_LESSON_INPUT) !== undefined) void start(services);
+    if (takeEarlyInput((input) => input === FIRST_LESSON_INPUT) !== undefined) void start(services);
   }, [services]);
   return (
     <p className="steps-note">

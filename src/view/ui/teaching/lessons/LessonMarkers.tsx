@@ -21,7 +21,7 @@ import "./lesson.css";
 const toScaledPx = (length: number) => `calc(${length}px * var(--grow))`;
 
 /** Converts a point on the stage to a CSS position. */
-const placeAt = ({ x, y }: Point) => ({ left: toScaledPx(x), top: toScaledPx(y) });
+const toCssPosition = ({ x, y }: Point) => ({ left: toScaledPx(x), top: toScaledPx(y) });
 
 /**
  * Returns the replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer.
@@ -50,7 +50,7 @@ export function getHighlightRadius({ reach, cardGap }: StageLayout["sizes"]): nu
 const CLIENT_RING_GAP_PX = 8;
 
 /** Centre, width and height of the ring around `member` in CSS pixels; undefined if it is not on the stage. */
-function ringAround(
+function computeRingBox(
   { replicas, clients, controller, sizes }: StageLayout,
   member: Address | undefined,
 ): (Box & { readonly borderRadius?: string }) | undefined {
@@ -76,7 +76,7 @@ function ringAround(
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
   const numbers = useView(({ whatIf }) => whatIf?.question.numbers);
   return placePins(layout, getNumberPins(numbers)).map(({ replica, room }) => (
-    <span key={replica} className="what-if-pin large" style={placeAt(centreOf(room))}>
+    <span key={replica} className="what-if-pin large" style={toCssPosition(centreOf(room))}>
       <MemberWhatIfValues member={replica} />
     </span>
   ));
@@ -95,7 +95,7 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   const member = progress && getHighlightedMember(progress);
   const hasBadge =
     isSearching && preview?.answer !== undefined && !preview.isReplicaChosen && preview.replicaId === member;
-  const ring = isSharded || isPreview || hasBadge ? undefined : ringAround(layout, member);
+  const ring = isSharded || isPreview || hasBadge ? undefined : computeRingBox(layout, member);
   useRootAttribute("ringed", ring === undefined ? undefined : "");
   if (progress === undefined || isSharded) return null;
   return (
@@ -105,7 +105,7 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
           className="lesson-highlight"
           data-shows={progress.step === "answered" ? "" : undefined}
           style={{
-            ...placeAt(ring),
+            ...toCssPosition(ring),
             width: toScaledPx(ring.width),
             height: toScaledPx(ring.height),
             borderRadius: ring.borderRadius,
@@ -117,7 +117,7 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
           key={replica}
           className="lesson-pin inverts medium strong unbroken ink box"
           data-right={isRight ? "" : undefined}
-          style={placeAt(centreOf(room))}
+          style={toCssPosition(centreOf(room))}
         >
           {say}
         </span>

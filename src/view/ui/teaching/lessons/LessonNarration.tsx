@@ -51,12 +51,12 @@ function describeOutcome(progress: LessonProgress): StepText {
   };
 }
 
-/** Returns the sentence of scene `at` with its values filled in, or an empty string if it is false for this run. */
-export function getSceneSentence({ lesson, plan }: LessonProgress, at: number): string {
-  const scene = lesson.scenes[at];
-  return scene === undefined || findSceneTextProblems(scene, plan[at]).length > 0
+/** Returns the sentence of scene `sceneIndex` with its values filled in, or an empty string if it is false for this run. */
+export function getSceneSentence({ lesson, plan }: LessonProgress, sceneIndex: number): string {
+  const scene = lesson.scenes[sceneIndex];
+  return scene === undefined || findSceneTextProblems(scene, plan[sceneIndex]).length > 0
     ? ""
-    : formatSceneText(scene, plan[at]);
+    : formatSceneText(scene, plan[sceneIndex]);
 }
 
 /** The lesson's own text for this step; empty when the author has not written one yet. */
@@ -69,13 +69,13 @@ function getAuthoredText(progress: LessonProgress): StepText {
     return { title: progress.sceneIndex === 0 ? progress.lesson.facts.question : "The run continues.", more: "" };
   if (getStopTime(progress) === undefined)
     return { title: "The lesson’s next event does not happen in this run.", more: "" };
-  const say = getSceneSentence(progress, progress.sceneIndex);
+  const sentence = getSceneSentence(progress, progress.sceneIndex);
   if (question !== undefined && !hasAnswerableQuestion(progress))
-    return { title: say, more: "The question is skipped because it has no answer in this run." };
-  if (question === undefined || progress.step === "said") return { title: say, more: "" };
-  if (progress.step === "asking") return { premise: say, title: question.words, more: "" };
+    return { title: sentence, more: "The question is skipped because it has no answer in this run." };
+  if (question === undefined || progress.step === "said") return { title: sentence, more: "" };
+  if (progress.step === "asking") return { premise: sentence, title: question.words, more: "" };
   return progress.step === "watching"
-    ? { premise: say, title: question.words, more: "Watch." }
+    ? { premise: sentence, title: question.words, more: "Watch." }
     : describeOutcome(progress);
 }
 
@@ -122,7 +122,7 @@ export function LessonHeading({
   correction = "",
   verdict = "",
 }: StepText & { readonly verdict?: string }) {
-  const isLong = title.length > LONG_TITLE_CHARS || premise.length + title.length > LONG_QUESTION_CHARS;
+  const isLongText = title.length > LONG_TITLE_CHARS || premise.length + title.length > LONG_QUESTION_CHARS;
   return (
     <div className="rows" role="status">
       {verdict === "" ? null : <p className="only-read">{verdict}</p>}
@@ -131,7 +131,7 @@ export function LessonHeading({
           <UnbrokenText text={premise} />
         </p>
       )}
-      <h2 className="lesson-title bold balanced" data-long={isLong ? "" : undefined}>
+      <h2 className="lesson-title bold balanced" data-long={isLongText ? "" : undefined}>
         <UnbrokenText text={title} />
       </h2>
       {more === "" ? null : <p className="large quiet balanced">{more}</p>}
@@ -148,6 +148,6 @@ export default function LessonNarration() {
   const progress = useView(selectLessonProgress);
   const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   if (progress === undefined) return null;
-  const told = getNarratedProgress(progress, isAwaited);
-  return <LessonHeading {...describeLessonStep(told)} verdict={describeGuessResult(told)} />;
+  const narratedProgress = getNarratedProgress(progress, isAwaited);
+  return <LessonHeading {...describeLessonStep(narratedProgress)} verdict={describeGuessResult(narratedProgress)} />;
 }

@@ -18,20 +18,20 @@ interface LessonPanelProps {
 
 /** True while the element `end` is scrolled out of sight. */
 function useIsOutOfView(end: RefObject<Element | null>): boolean {
-  const [isCut, setCut] = useState(false);
+  const [isOutOfView, setOutOfView] = useState(false);
   useEffect(() => {
-    const observer = new IntersectionObserver((seen) => setCut(seen.at(-1)?.isIntersecting === false));
+    const observer = new IntersectionObserver((entries) => setOutOfView(entries.at(-1)?.isIntersecting === false));
     if (end.current !== null) observer.observe(end.current);
     return () => observer.disconnect();
   }, [end]);
-  return isCut;
+  return isOutOfView;
 }
 
 /** The panel layout shared by lessons, puzzles and the sandbox: a header, scrollable text and controls. */
 export function LessonPanel({ name, step, place = "", covers = false, head, told, children }: LessonPanelProps) {
   const text = useRef<HTMLDivElement>(null);
   const end = useRef<HTMLSpanElement>(null);
-  const isCut = useIsOutOfView(end);
+  const isOutOfView = useIsOutOfView(end);
   useRootAttribute("lesson", step ?? "");
   useRootAttribute("covers", covers ? "" : undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new place has a new text
@@ -45,7 +45,7 @@ export function LessonPanel({ name, step, place = "", covers = false, head, told
         {told}
         <span className="lesson-end" ref={end} />
       </div>
-      <div className="lesson-actions rows gap-3 fixed" data-more={isCut ? "" : undefined}>
+      <div className="lesson-actions rows gap-3 fixed" data-more={isOutOfView ? "" : undefined}>
         {children}
       </div>
     </section>

@@ -49,17 +49,17 @@ import { useLessonLayout } from "./sceneView.ts";
 function LessonHeader({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
   const { scenes } = progress.lesson;
-  const place = progress.step === "over" ? "The end" : `scene ${progress.sceneIndex + 1} of ${scenes.length}`;
+  const positionText = progress.step === "over" ? "The end" : `scene ${progress.sceneIndex + 1} of ${scenes.length}`;
   return (
     <>
       <p className="gap-1 line grow">
-        <span className="only-read">{place}</span>
-        {scenes.map((scene, at) => (
+        <span className="only-read">{positionText}</span>
+        {scenes.map((scene, index) => (
           <span
-            key={`${at} ${scene.say}`}
+            key={`${index} ${scene.say}`}
             className="lesson-dot grow round"
             aria-hidden="true"
-            data-done={at <= progress.sceneIndex ? "" : undefined}
+            data-done={index <= progress.sceneIndex ? "" : undefined}
           />
         ))}
       </p>
@@ -86,18 +86,18 @@ function shouldHideSettings(progress: LessonProgress): boolean {
 /** Goes to the next step or, at the end, to the next lesson or the lesson list. */
 function NextButton({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
-  const returns = useView((state) => getLessonToReturnTo(state) !== undefined);
+  const canReturn = useView((state) => getLessonToReturnTo(state) !== undefined);
   const isLast = useView((state) => getNextLessonName(state) === undefined);
-  const isOver = progress.step === "over";
-  if (!isOver && !canAdvanceScene(progress)) return null;
-  const after = isLast ? "All lessons" : "Next lesson";
+  const isFinished = progress.step === "over";
+  if (!isFinished && !canAdvanceScene(progress)) return null;
+  const nextLabel = isLast ? "All lessons" : "Next lesson";
   return (
     <Button
       className="large lesson-next"
       kind="main"
-      onClick={() => (isOver ? openNextLesson : goToNextLessonStep)(services)}
+      onClick={() => (isFinished ? openNextLesson : goToNextLessonStep)(services)}
     >
-      {isOver ? after : returns ? "Continue the lesson" : "Next"}{" "}
+      {isFinished ? nextLabel : canReturn ? "Continue the lesson" : "Next"}{" "}
       <span aria-hidden="true">
         <kbd>↵</kbd>
       </span>
@@ -109,21 +109,21 @@ function NextButton({ progress }: { readonly progress: LessonProgress }) {
 function NavigationLinks({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
   const { step } = progress;
-  const isComing = isPlayingToStop(progress);
-  const ways: readonly (readonly [say: string, isOpen: boolean, go: () => void])[] = [
+  const isApproachingStop = isPlayingToStop(progress);
+  const links: readonly (readonly [say: string, isOpen: boolean, go: () => void])[] = [
     ["Back", progress.sceneIndex > 0 || step === "answered" || step === "over", () => goToPreviousLessonStep(services)],
-    ["What if…", !isEmbedded() && !isComing, () => void openSandbox(services)],
+    ["What if…", !isEmbedded() && !isApproachingStop, () => void openSandbox(services)],
     ["Just watch", step === "asking", () => answerLessonQuestion(services, undefined)],
     [
       step === "watching" ? "Skip to the answer" : "Skip to the next scene",
-      isComing,
+      isApproachingStop,
       () => goToNextLessonStep(services),
     ],
   ];
-  return ways.map(([say, isOpen, go]) =>
+  return links.map(([label, isOpen, onPress]) =>
     isOpen ? (
-      <LinkButton key={say} isTarget onPress={go}>
-        {say}
+      <LinkButton key={label} isTarget onPress={onPress}>
+        {label}
       </LinkButton>
     ) : null,
   );
@@ -180,7 +180,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
     if (name !== undefined && !isEmbedded() && document.activeElement?.closest("[role=dialog]") === null)
       focusNarration();
   }, [name]);
-  const told = (
+  const narration = (
     <>
       {" "}
       <WhatIfAnswer className="rows gap-3" title="lesson-title what-if-title bold balanced" more="large quiet balanced">
@@ -201,7 +201,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
       place={`${progress.sceneIndex} ${progress.step}`}
       covers={shouldHideSettings(progress)}
       head={<LessonHeader progress={progress} />}
-      told={told}
+      told={narration}
     >
       {question === undefined ? null : <AnswerControls key={progress.sceneIndex} question={question} />}
       <div className="row wrap gap-4">
@@ -219,13 +219,13 @@ function LoadingLesson() {
   const text = useView(isReplayLoading)
     ? { title: REPLAY_LOADING_TEXT, more: "" }
     : { title: question, more: "Loading the lesson…" };
-  const told = (
+  const narration = (
     <>
       <LessonHeading {...text} />
       <LoadingBar />
     </>
   );
-  return <LessonPanel name="Lesson" step="opening" told={told} />;
+  return <LessonPanel name="Lesson" step="opening" told={narration} />;
 }
 
 /** Renders the active lesson, its sandbox, or a placeholder while it loads. */

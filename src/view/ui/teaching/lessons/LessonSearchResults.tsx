@@ -29,8 +29,8 @@ interface LocalSearch extends RevealedSearch {
 function findLocalSearch(state: ViewState, progress: LessonProgress): LocalSearch | undefined {
   const cluster = configForNewRun(state)?.cluster;
   if (cluster === undefined || (hasLeader(cluster) && cluster.readPolicy !== "any")) return undefined;
-  const found = findStepSearch(state, progress);
-  return found && { ...found, replicaId: homeReplicaOf(found.clientId, cluster.replicaCount) };
+  const search = findStepSearch(state, progress);
+  return search && { ...search, replicaId: homeReplicaOf(search.clientId, cluster.replicaCount) };
 }
 
 /** A product that the search found, or one that it missed. */
@@ -81,8 +81,8 @@ function MissingProduct() {
     useShallow((state) => {
       const progress = selectLessonProgress(state);
       if (progress?.step !== "answered" || getSceneAnswer(progress)?.value !== 0) return undefined;
-      const own = findStepSearch(state, progress)?.sought;
-      return own?.note === NOT_FOUND_NOTE && findLocalSearch(state, progress) !== undefined ? undefined : own;
+      const search = findStepSearch(state, progress)?.sought;
+      return search?.note === NOT_FOUND_NOTE && findLocalSearch(state, progress) !== undefined ? undefined : search;
     }),
   );
   if (sought === undefined) return null;
@@ -96,13 +96,13 @@ function MissingProduct() {
 /** Renders nothing unless the step is about a search answered by the client's local replica. */
 function LocalResults() {
   const { session, store } = useServices();
-  const place = useView((state) => {
+  const stepKey = useView((state) => {
     const progress = selectLessonProgress(state);
     return progress === undefined || findLocalSearch(state, progress) === undefined
       ? undefined
       : `${state.runId} ${progress.sceneIndex}`;
   });
-  const [found, setFound] = useState<{
+  const [results, setResults] = useState<{
     readonly place: string;
     readonly replicaId: ReplicaId;
     readonly text: string;
@@ -110,24 +110,24 @@ function LocalResults() {
   }>();
   useEffect(() => {
     const progress = selectLessonProgress(store.getState());
-    const asked = progress && findLocalSearch(store.getState(), progress);
-    if (place === undefined || asked === undefined) return;
-    const { replicaId, query, k } = asked;
+    const search = progress && findLocalSearch(store.getState(), progress);
+    if (stepKey === undefined || search === undefined) return;
+    const { replicaId, query, k } = search;
     if (query.vector === undefined) return;
     // If the search fails, the table is omitted, because the text of the answer is sufficient.
     session.ask("search", query.vector, k).then(
       (comparison) =>
-        setFound({
-          place,
+        setResults({
+          place: stepKey,
           replicaId,
           text: query.text,
           rows: buildResultRows(comparison, store.getState(), replicaId),
         }),
-      () => setFound(undefined),
+      () => setResults(undefined),
     );
-  }, [session, store, place]);
-  if (found === undefined || found.place !== place) return null;
-  return <ResultsTable source={`Search on ${nameOf(found.replicaId)}`} text={found.text} rows={found.rows} />;
+  }, [session, store, stepKey]);
+  if (results === undefined || results.place !== stepKey) return null;
+  return <ResultsTable source={`Search on ${nameOf(results.replicaId)}`} text={results.text} rows={results.rows} />;
 }
 
 function hitToRow(hit: UserSearchHit, isShown: boolean): Row {
@@ -142,8 +142,11 @@ function PreviewResults() {
   const { search, text } = useView(
     useShallow((state) => {
       const progress = selectLessonProgress(state);
-      const asked = progress && findStepSearch(state, progress);
-      return { search: state.searches.find(({ clientId }) => clientId === asked?.clientId), text: asked?.query.text };
+      const stepSearch = progress && findStepSearch(state, progress);
+      return {
+        search: state.searches.find(({ clientId }) => clientId === stepSearch?.clientId),
+        text: stepSearch?.query.text,
+      };
     }),
   );
   if (search?.answeredBy === undefined || text === undefined) return null;
@@ -162,15 +165,15 @@ interface ResultsTableProps {
 }
 
 function ResultsTable({ source, text, rows }: ResultsTableProps) {
-  const shown = rows
-    .toSorted((one, other) => Number(one.wrong === "") - Number(other.wrong === ""))
-    .filter(({ wrong }, at) => at < (wrong === "" ? DEFAULT_ROWS : MAX_ROWS));
-  const more = rows.length - shown.length;
+  const shownRows = rows
+    .toSorted((a, b) => Number(a.wrong === "") - Number(b.wrong === ""))
+    .filter(({ wrong }, index) => index < (wrong === "" ? DEFAULT_ROWS : MAX_ROWS));
+  const hiddenCount = rows.length - shownRows.length;
   return (
     <table className="lesson-found medium facts wide">
       <caption className="quiet">{text === "" ? source : `${source}: “${text}”`}</caption>
       <tbody>
-        {shown.map(({ name, isShown, price, wrong }) => (
+        {shownRows.map(({ name, isShown, price, wrong }) => (
           <tr key={`${name} ${wrong}`} className={wrong === "" ? undefined : "bold"}>
             <th scope="row" className={wrong === "" ? "one-line wide plain" : "one-line wide"}>
               {isShown ? name : <del>{name}</del>}
@@ -179,9 +182,9 @@ function ResultsTable({ source, text, rows }: ResultsTableProps) {
             <td className={wrong.length > MAX_NOWRAP_CHARS ? undefined : "unbroken"}>{wrong}</td>
           </tr>
         ))}
-        {more === 0 ? null : (
+        {hiddenCount === 0 ? null : (
           <tr>
-            <td colSpan={3}>and {more} more</td>
+            <td colSpan={3}>and {hiddenCount} more</td>
           </tr>
         )}
       </tbody>

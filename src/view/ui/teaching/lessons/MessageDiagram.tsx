@@ -52,22 +52,23 @@ function useStepMessages(): { readonly way: MessageSequence | undefined } | unde
     useView((state) => selectMessageDiagramSpan(state)?.to),
   ];
   const preview = useView((state) => state.preview);
-  const hasDrag = useView(({ whatIf }) => whatIf !== undefined);
-  const [found, setFound] = useState<{ readonly to: Micros; readonly way: MessageSequence | undefined }>();
+  const hasWhatIf = useView(({ whatIf }) => whatIf !== undefined);
+  const [result, setResult] = useState<{ readonly to: Micros; readonly way: MessageSequence | undefined }>();
   useEffect(() => {
     if (from === undefined || to === undefined) return undefined;
-    let isWanted = true;
+    let isMounted = true;
     void notifyOnError(services, () =>
       services.session.ask("chronicle", { from, to, limit: MAX_SEQUENCE_EVENTS }),
     ).then(
       (part) =>
-        isWanted && setFound({ to, way: part && extractMessageSequence(part, preview === undefined ? undefined : to) }),
+        isMounted &&
+        setResult({ to, way: part && extractMessageSequence(part, preview === undefined ? undefined : to) }),
     );
     return () => {
-      isWanted = false;
+      isMounted = false;
     };
   }, [services, from, to, preview]);
-  return found?.to === to || hasDrag ? found : undefined;
+  return result?.to === to || hasWhatIf ? result : undefined;
 }
 
 /** The diagram in words, for screen readers. */
@@ -99,10 +100,10 @@ interface ArrowProps {
 function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }, length, heightOf }: ArrowProps) {
   const hueOf = stableTermHues(useView(({ lanes }) => lanes.leaderships));
   if (sent >= length) return null;
-  const reach = Math.min(1, (length - sent) / (arrives - sent));
+  const drawnFraction = Math.min(1, (length - sent) / (arrives - sent));
   const x = toPercent(Math.min(1, arrives / length));
-  const y = toPercent(heightOf(from) + reach * (heightOf(to) - heightOf(from)));
-  const isCopy = reach === 1 && (shape === "entries" || shape === "copy");
+  const y = toPercent(heightOf(from) + drawnFraction * (heightOf(to) - heightOf(from)));
+  const isCopy = drawnFraction === 1 && (shape === "entries" || shape === "copy");
   return (
     <g className="message-diagram-arrow" data-decisive={isDecisive ? "" : undefined}>
       {isCopy ? <rect className="message-diagram-entry" x={x} y={y} fill={`var(--term-${hueOf(term ?? 1)})`} /> : null}
@@ -111,7 +112,7 @@ function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }
         y1={toPercent(heightOf(from))}
         x2={x}
         y2={y}
-        markerEnd={reach === 1 && isDecisive ? "url(#message-diagram-head)" : undefined}
+        markerEnd={drawnFraction === 1 && isDecisive ? "url(#message-diagram-head)" : undefined}
       />
     </g>
   );
@@ -120,15 +121,15 @@ function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }
 /** Labels a decisive message with its latency or vote, clear of the other members' lines. */
 function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly gap: number }) {
   const { from, to, sent, arrives, shape, isDecisive } = arrow;
-  const words =
+  const text =
     arrow.label ??
     VOTE_LABELS[shape] ??
     ((arrives - sent) / length < MIN_LABELLED_ARROW_WIDTH ? undefined : formatLatency(arrow));
-  if (!isDecisive || words === undefined) return null;
+  if (!isDecisive || text === undefined) return null;
   const rise = heightOf(to) - heightOf(from);
-  const along = gap / 2 / Math.abs(rise);
+  const fraction = gap / 2 / Math.abs(rise);
   // A reply is labelled near its end, so that its label lines up with the request's label.
-  const part = rise > 0 ? along : 1 - along;
+  const part = rise > 0 ? fraction : 1 - fraction;
   const isFirst =
     to === CONTROLLER || shape === "voteRequest" || shape === "write" || shape === "entries" || shape === "copy";
   return (
@@ -140,7 +141,7 @@ function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly ga
       dy={isFirst === rise > 0 ? "0.25em" : "-0.25em"}
       textAnchor={isFirst ? "end" : "start"}
     >
-      {words}
+      {text}
     </text>
   );
 }
@@ -150,7 +151,7 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
   const former = useView((state) => (state.preview === undefined ? undefined : getPreviousWriteLatency(state.whatIf)));
   if (former === undefined || former > toMillis(length)) return null;
   const x = toPercent(former / toMillis(length));
-  const isRight = 2 * former > toMillis(length);
+  const isOnRight = 2 * former > toMillis(length);
   return (
     <g className="message-diagram-previous">
       <line x1={x} x2={x} y2="100%" />
@@ -158,9 +159,9 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
         className="message-diagram-words"
         x={x}
         y="100%"
-        dx={isRight ? "-0.3em" : "0.3em"}
+        dx={isOnRight ? "-0.3em" : "0.3em"}
         dy="-0.7em"
-        textAnchor={isRight ? "end" : "start"}
+        textAnchor={isOnRight ? "end" : "start"}
       >
         was {Math.round(former)} ms
       </text>
@@ -170,7 +171,7 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
 
 function Diagram({ way }: { readonly way: MessageSequence }) {
   const cluster = useView(({ config }) => config?.cluster);
-  const looked = useHighlightedMember();
+  const highlighted = useHighlightedMember();
   const { arrows, length, waited, search } = way;
   const members = sequenceParticipants(way);
   const gap = 1 / members.length;
@@ -179,7 +180,7 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
     <div className="message-diagram-frame" role="img" aria-label={describeDiagram(way)}>
       <div className="message-diagram-names">
         {members.map((member) => (
-          <p key={member} className="message-diagram-name" data-looked={member === looked ? "" : undefined}>
+          <p key={member} className="message-diagram-name" data-looked={member === highlighted ? "" : undefined}>
             <b className="bold">{memberName(member)}</b>{" "}
             <span className="quiet">{cluster && regionOf(member, cluster)}</span> <MemberWhatIfValues member={member} />
           </p>
@@ -226,16 +227,16 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
             y2={toPercent(heightOf(member))}
           />
         ))}
-        {ticks(0, length, 3).map((at) => (
+        {ticks(0, length, 3).map((tick) => (
           <text
-            key={at}
+            key={tick}
             className="message-diagram-tick"
-            x={toPercent(at / length)}
+            x={toPercent(tick / length)}
             y="100%"
             dy="1em"
             textAnchor="middle"
           >
-            {ms(at)}
+            {ms(tick)}
           </text>
         ))}
         {arrows.map((arrow) => (
@@ -251,15 +252,15 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
 
 /** Replaces the stage during lesson steps that are about messages. */
 export default function MessageDiagram() {
-  const found = useStepMessages();
-  useReportViewReady(found !== undefined);
-  if (found === undefined) return null;
+  const result = useStepMessages();
+  useReportViewReady(result !== undefined);
+  if (result === undefined) return null;
   return (
     <section className="message-diagram rows" aria-label="Messages over time">
-      {found.way === undefined ? (
+      {result.way === undefined ? (
         <p className="centre rows quiet">There has been no write or failover since the last scene.</p>
       ) : (
-        <Diagram way={found.way} />
+        <Diagram way={result.way} />
       )}
     </section>
   );

@@ -34,35 +34,39 @@ interface Answer {
 function listAnswers({ question, truth, guess }: OutcomeProps): readonly Answer[] {
   if (question.kind === "choose") {
     const right = trueChoices(question.choices, truth);
-    return question.choices.map((choice, at) => ({
+    return question.choices.map((choice, index) => ({
       say: choice.say,
       isRight: right.includes(choice),
-      isYours: guess === at,
+      isYours: guess === index,
     }));
   }
-  const holds = guess !== undefined && isCorrectGuess(question, truth, guess);
+  const isGuessCorrect = guess !== undefined && isCorrectGuess(question, truth, guess);
   const value = formatSceneAnswer(question, truth);
   // A formatted duration already includes its unit.
-  const said = question.kind === "number" && !/[a-z]/.test(value) ? `${value} ${question.unit}` : value;
-  const right = { say: question.measure.of === "kept" ? `${said} left` : said, isRight: true, isYours: false };
+  const valueText = question.kind === "number" && !/[a-z]/.test(value) ? `${value} ${question.unit}` : value;
+  const right = {
+    say: question.measure.of === "kept" ? `${valueText} left` : valueText,
+    isRight: true,
+    isYours: false,
+  };
   if (guess === undefined) return [right];
   // A close numeric guess counts as right, but gets its own row beside the exact value.
-  if (holds && (question.kind !== "number" || guess === truth.value)) return [{ ...right, isYours: true }];
-  return [right, { say: formatGuess(question, guess), isRight: holds, isYours: true }];
+  if (isGuessCorrect && (question.kind !== "number" || guess === truth.value)) return [{ ...right, isYours: true }];
+  return [right, { say: formatGuess(question, guess), isRight: isGuessCorrect, isYours: true }];
 }
 
 function Results(props: OutcomeProps) {
   return (
     <ul className="lesson-results line wrap" aria-label="Answers">
-      {listAnswers(props).map(({ say, isRight: holds, isYours }) => (
+      {listAnswers(props).map(({ say, isRight: isCorrect, isYours }) => (
         <li
           key={`${say} ${isYours}`}
           className="row gap-1 box large pad-y-1 pad-x-3"
-          data-right={holds ? "" : undefined}
+          data-right={isCorrect ? "" : undefined}
           data-yours={isYours ? "" : undefined}
         >
           {isYours ? `Your guess: ${say}` : say}
-          {holds ? <Check size={18} aria-label="right" /> : null}
+          {isCorrect ? <Check size={18} aria-label="right" /> : null}
         </li>
       ))}
     </ul>
@@ -79,8 +83,8 @@ export function QuestionOutcome(props: OutcomeProps) {
 /** A link that plays the same question in another mode of replication. */
 export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, "question">) {
   const services = useServices();
-  const own = useView(({ config }) => config?.cluster.mode);
-  if (mode === undefined || own === mode || own === undefined) return null;
+  const currentMode = useView(({ config }) => config?.cluster.mode);
+  if (mode === undefined || currentMode === mode || currentMode === undefined) return null;
   return (
     <LinkButton onPress={() => replayQuestionInMode(services, mode)}>Replay {MODE_CONDITION_PHRASES[mode]}</LinkButton>
   );
@@ -89,7 +93,7 @@ export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, 
 /** Links to try a wrong guess, to get another question, and to see the answer in another mode of replication. */
 export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
   const services = useServices();
-  const hasAnother = useView((state) => selectLessonProgress(state)?.lesson.facts.another !== undefined);
+  const hasOtherMode = useView((state) => selectLessonProgress(state)?.lesson.facts.another !== undefined);
   const isMissed = guess !== undefined && !isCorrectGuess(question, truth, guess);
   const trial = explainWrongGuess(question, truth, guess)?.trial;
   return (
@@ -101,7 +105,7 @@ export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
           </LinkButton>
         </li>
       )}
-      {isMissed && hasAnother ? (
+      {isMissed && hasOtherMode ? (
         <li>
           <LinkButton onPress={() => askAboutAnotherRun(services)}>Try a similar question</LinkButton>
         </li>

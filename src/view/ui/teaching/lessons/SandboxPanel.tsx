@@ -34,9 +34,9 @@ import {
 /** Shows how many replicas a write waits for, with buttons to change the number if the mode allows it. */
 function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
-  const copies = replicasToAcknowledge(cluster);
+  const quorumSize = replicasToAcknowledge(cluster);
   const step = (key: "+" | "-", name: string, next: number) => {
-    const Sign = key === "+" ? Plus : Minus;
+    const Icon = key === "+" ? Plus : Minus;
     const canStep = next >= 1 && next <= cluster.replicaCount;
     return waitsForW(cluster) ? (
       <button
@@ -45,18 +45,18 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
         aria-label={name}
         {...ariaButtonProps(canStep, () => void SANDBOX_ACTIONS[key](services))}
       >
-        <Sign size="1em" aria-hidden="true" />
+        <Icon size="1em" aria-hidden="true" />
       </button>
     ) : null;
   };
   return (
     <fieldset className="lesson-quorum row strong ink frame target">
       <legend className="only-read">Write quorum</legend>
-      {step("-", "Decrease the write quorum", copies - 1)}
+      {step("-", "Decrease the write quorum", quorumSize - 1)}
       <output className="grow to-middle unbroken">
-        {hasController(cluster) ? "In sync: up to" : "Write quorum:"} {copies} of {cluster.replicaCount}
+        {hasController(cluster) ? "In sync: up to" : "Write quorum:"} {quorumSize} of {cluster.replicaCount}
       </output>
-      {step("+", "Increase the write quorum", copies + 1)}
+      {step("+", "Increase the write quorum", quorumSize + 1)}
     </fieldset>
   );
 }
@@ -66,18 +66,18 @@ export function SandboxButtons() {
   const services = useServices();
   // The buttons act on the real run, even while a what-if preview is shown.
   const name = useRealRunView((state) => getFaultTarget(state)?.name);
-  const isCut = useRealRunView(({ cuts }) => cuts.length > 0);
+  const isPartitioned = useRealRunView(({ cuts }) => cuts.length > 0);
   const cluster = useRealRunView(({ config }) => config?.cluster);
   const showsLoad = useView(({ view }) => view === "load");
-  const choice = (key: keyof typeof SANDBOX_ACTIONS, say: string) => (
-    <ChoiceButton sign={key.toUpperCase()} say={say} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
+  const choice = (key: keyof typeof SANDBOX_ACTIONS, label: string) => (
+    <ChoiceButton sign={key.toUpperCase()} say={label} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
   );
-  const cut = isCut ? "Heal the network" : name && `Isolate ${name}`;
+  const partitionLabel = isPartitioned ? "Heal the network" : name && `Isolate ${name}`;
   const mode = cluster && getNextMode(cluster.mode);
   return (
     <div className="sandbox-controls line wrap" role="group" aria-label="What if">
       {name === undefined ? null : choice("k", `Kill ${name}`)}
-      {cut === undefined ? null : choice("d", cut)}
+      {partitionLabel === undefined ? null : choice("d", partitionLabel)}
       {showsLoad ? <RecoveryButtons /> : null}
       {cluster === undefined || showsLoad ? null : <WriteQuorumStepper cluster={cluster} />}
       {mode === undefined || showsLoad ? null : choice("c", `Switch to ${mode}`)}
@@ -89,21 +89,21 @@ export function SandboxButtons() {
 export function describeSandbox(state: ViewState): { readonly title: string; readonly more: string } {
   const { scenario, undoRuns } = state;
   if (undoRuns.at(-1)?.scenario === scenario) {
-    const ofDiagram = isNarratedDiagram(state.view) ? state.shownStory : undefined;
-    const { sentence, reason } = ofDiagram ?? selectShardedStory(state) ?? selectStory(state);
+    const diagramStory = isNarratedDiagram(state.view) ? state.shownStory : undefined;
+    const { sentence, reason } = diagramStory ?? selectShardedStory(state) ?? selectStory(state);
     return { title: sentence, more: reason };
   }
-  const about = getOpenSandbox(state)?.about ?? "";
-  return { title: about === "" ? "What if…" : about, more: "" };
+  const description = getOpenSandbox(state)?.about ?? "";
+  return { title: description === "" ? "What if…" : description, more: "" };
 }
 
 function PlayLink() {
   const services = useServices();
   const isPlaying = useView(({ playing }) => playing);
-  const Sign = isPlaying ? Pause : Play;
+  const Icon = isPlaying ? Pause : Play;
   return (
     <LinkButton isTarget onPress={() => performAction(actionById("playPause"), services)}>
-      <Sign size={16} aria-hidden="true" /> {isPlaying ? "Pause" : "Let it run"}
+      <Icon size={16} aria-hidden="true" /> {isPlaying ? "Pause" : "Let it run"}
     </LinkButton>
   );
 }

@@ -56,11 +56,11 @@ export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
 export function SceneMetricDisplay() {
   const { frames } = useServices();
   const figure = useView(getVisibleMetric);
-  const words = useView((state) => (figure === undefined ? "" : formatMetricValue(state, frames.latest, figure)));
-  if (figure === undefined || words === "") return null;
+  const text = useView((state) => (figure === undefined ? "" : formatMetricValue(state, frames.latest, figure)));
+  if (figure === undefined || text === "") return null;
   return (
     <p className="lesson-figure large quiet">
-      <strong className="ink bold">{words}</strong> {figure.label}
+      <strong className="ink bold">{text}</strong> {figure.label}
     </p>
   );
 }

@@ -16,9 +16,9 @@ export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | {
   const file = findLessonFile(name);
   if (file === undefined) return { problem: `There is no lesson “${name}”. Open Lessons (L) to see them all.` };
   const checked = checkScenario(file);
-  const made = checked.ok ? compileScenario(checked.value, { seed }) : checked;
-  if (!made.ok) return { problem: made.problem };
-  const { title, about, config, commands, view, lesson, scenes, until } = made.value;
+  const compiled = checked.ok ? compileScenario(checked.value, { seed }) : checked;
+  if (!compiled.ok) return { problem: compiled.problem };
+  const { title, about, config, commands, view, lesson, scenes, until } = compiled.value;
   if (lesson === undefined) return { problem: `“${name}” is a scenario, not a lesson.` };
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
   return { name, title, about, inputs, at: view.at, speed: view.speed, lesson: { facts: lesson, scenes, until } };

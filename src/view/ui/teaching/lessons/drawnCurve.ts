@@ -23,9 +23,9 @@ export interface FieldPoint {
 }
 
 /** Resamples the curve to `POINT_COUNT` values. They are all zero if nothing has been drawn. */
-export function resampleCurve(drawn: readonly number[] | undefined): readonly number[] {
-  return Array.from({ length: POINT_COUNT }, (_, at) =>
-    drawn === undefined ? 0 : curveAt(drawn, at / (POINT_COUNT - 1)),
+export function resampleCurve(points: readonly number[] | undefined): readonly number[] {
+  return Array.from({ length: POINT_COUNT }, (_, index) =>
+    points === undefined ? 0 : curveAt(points, index / (POINT_COUNT - 1)),
   );
 }
 
@@ -33,7 +33,9 @@ export function resampleCurve(drawn: readonly number[] | undefined): readonly nu
 export function curvePath(values: readonly number[], highest: number): string {
   const step = CURVE_VIEW_BOX.width / Math.max(1, values.length - 1);
   return values
-    .map((value, at) => `${at === 0 ? "M" : "L"}${(at * step).toFixed(1)} ${valueToY(value, highest).toFixed(1)}`)
+    .map(
+      (value, index) => `${index === 0 ? "M" : "L"}${(index * step).toFixed(1)} ${valueToY(value, highest).toFixed(1)}`,
+    )
     .join("");
 }
 
@@ -54,20 +56,20 @@ export function getHandleValue(points: readonly number[], handle: number): numbe
 /** The curve after one handle was moved to `value`, with straight lines to the neighbouring handles. */
 export function moveCurveHandle(points: readonly number[], handle: number, value: number): readonly number[] {
   const middle = handle * POINTS_PER_HANDLE;
-  return points.map((known, at) => {
-    const distance = Math.abs(at - middle) / POINTS_PER_HANDLE;
-    if (distance >= 1) return known;
-    const neighbour = getHandleValue(points, at < middle ? handle - 1 : handle + 1);
+  return points.map((current, index) => {
+    const distance = Math.abs(index - middle) / POINTS_PER_HANDLE;
+    if (distance >= 1) return current;
+    const neighbour = getHandleValue(points, index < middle ? handle - 1 : handle + 1);
     return value + (neighbour - value) * distance;
   });
 }
 
-/** The curve after a press at `place`, which moves the nearest handle there. */
-export function moveNearestHandle(points: readonly number[], highest: number, place: FieldPoint): readonly number[] {
+/** The curve after a press at `point`, which moves the nearest handle there. */
+export function moveNearestHandle(points: readonly number[], highest: number, point: FieldPoint): readonly number[] {
   return moveCurveHandle(
     points,
-    Math.round(clampToUnit(place.across) * (CURVE_HANDLE_COUNT - 1)),
-    highest * (1 - clampToUnit(place.down)),
+    Math.round(clampToUnit(point.across) * (CURVE_HANDLE_COUNT - 1)),
+    highest * (1 - clampToUnit(point.down)),
   );
 }
 
@@ -79,12 +81,12 @@ export function applyCurveStroke(
   to: FieldPoint,
 ): readonly number[] {
   const [left, right] = from.across <= to.across ? [from, to] : [to, from];
-  const placeOf = ({ across }: FieldPoint) => Math.round(clampToUnit(across) * (points.length - 1));
-  const [first, last] = [placeOf(left), placeOf(right)];
-  return points.map((known, at) => {
-    if (at < first || at > last) return known;
+  const indexOf = ({ across }: FieldPoint) => Math.round(clampToUnit(across) * (points.length - 1));
+  const [first, last] = [indexOf(left), indexOf(right)];
+  return points.map((value, index) => {
+    if (index < first || index > last) return value;
     // The last point of the stroke has exactly the height of the pointer.
-    const share = first === last ? Number(right === to) : (at - first) / (last - first);
-    return highest * (1 - clampToUnit(left.down + (right.down - left.down) * share));
+    const fraction = first === last ? Number(right === to) : (index - first) / (last - first);
+    return highest * (1 - clampToUnit(left.down + (right.down - left.down) * fraction));
   });
 }

@@ -20,10 +20,10 @@ export function getNextLessonName({
 /** Opens the lesson list if `name` is undefined. */
 export function openLessonByName(services: AppServices, name: string | undefined): void {
   const { openDialog, notify } = services.store.getState();
-  const chapter = name === undefined ? undefined : loadBuiltInLesson(name);
-  if (chapter === undefined) openDialog({ kind: "lessons" });
-  else if ("problem" in chapter) notify(chapter.problem);
-  else void notifyOnError(services, () => playLesson(services, chapter));
+  const lesson = name === undefined ? undefined : loadBuiltInLesson(name);
+  if (lesson === undefined) openDialog({ kind: "lessons" });
+  else if ("problem" in lesson) notify(lesson.problem);
+  else void notifyOnError(services, () => playLesson(services, lesson));
 }
 
 export function startFirstLesson(services: AppServices): void {
@@ -42,7 +42,7 @@ export async function askAboutAnotherRun(services: AppServices): Promise<void> {
   const [{ scenario }, progress] = [state, selectLessonProgress(state)];
   const name = progress?.lesson.facts.another;
   if (scenario === undefined || progress === undefined || name === undefined) return;
-  const other = loadBuiltInLesson(name);
-  if ("problem" in other) return state.notify(other.problem);
-  await playLesson(services, { ...other, suspendedLesson: { scenario, progress: nextScene(progress) } });
+  const otherLesson = loadBuiltInLesson(name);
+  if ("problem" in otherLesson) return state.notify(otherLesson.problem);
+  await playLesson(services, { ...otherLesson, suspendedLesson: { scenario, progress: nextScene(progress) } });
 }

@@ -20,14 +20,14 @@ export async function openScenario(
 ): Promise<void> {
   const { notify, notifyUntilDismissed } = services.store.getState();
   await loadWordVectorsIfNeeded(text);
-  const found = parseScenarioRun(text, name, choices);
-  if (!("problem" in found)) {
-    await playLesson(services, found);
+  const result = parseScenarioRun(text, name, choices);
+  if (!("problem" in result)) {
+    await playLesson(services, result);
     // Readers of an embedded run cannot fix the file, so do not warn them.
-    const isShown = services.store.getState().scenario === found && !isEmbedded(location.search);
-    return isShown && found.warning !== undefined ? notifyUntilDismissed(found.warning) : undefined;
+    const isShown = services.store.getState().scenario === result && !isEmbedded(location.search);
+    return isShown && result.warning !== undefined ? notifyUntilDismissed(result.warning) : undefined;
   }
-  if (found.wanted === undefined) return notify(found.problem);
+  if (result.wanted === undefined) return notify(result.problem);
   const goOn = (data: ImportedDataset) => openScenario(services, text, name, { ...choices, data });
-  await openWithVectors(services, { by: `“${name}”`, data: found.wanted, goOn });
+  await openWithVectors(services, { by: `“${name}”`, data: result.wanted, goOn });
 }

@@ -44,10 +44,12 @@ async function planAndReplay(services: AppServices, mode: ReplicationMode): Prom
       .getState()
       .notify(`${capitalize(MODE_CONDITION_PHRASES[mode])}, the question would have no answer.`);
   // The write in question may already be in flight, so start from when it was sent.
-  const isUnderWay = ask.measure.of === "copies";
-  const begun = isUnderWay ? commands.findLast(({ at, command }) => command.kind === "write" && at < stop) : undefined;
-  const at = earlier(stop, begun?.at ?? stop);
-  const told: readonly Scene[] = [
+  const asksAboutCopies = ask.measure.of === "copies";
+  const pendingWrite = asksAboutCopies
+    ? commands.findLast(({ at, command }) => command.kind === "write" && at < stop)
+    : undefined;
+  const at = earlier(stop, pendingWrite?.at ?? stop);
+  const replayScenes: readonly Scene[] = [
     { at, speed, notes: "", say: `Now the same run ${MODE_CONDITION_PHRASES[mode]}. ${ask.words}` },
     {
       at: answer.reveal,
@@ -57,5 +59,5 @@ async function planAndReplay(services: AppServices, mode: ReplicationMode): Prom
       picture: SINGLE_WRITE_MEASURES.has(ask.measure.of) ? "messages" : undefined,
     },
   ];
-  await playSideRun(services, { inputs, scenes: told, until }, at);
+  await playSideRun(services, { inputs, scenes: replayScenes, until }, at);
 }

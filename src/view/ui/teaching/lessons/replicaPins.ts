@@ -36,13 +36,13 @@ export function getNumberPins(
 const PIN_SIZE = { width: 132, height: 30 };
 
 /** Positions labels beside their replicas, dropping any that do not fit. The answer list has the same information. */
-export function placePins<Placed extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly Placed[]) {
-  const others: Box[] = [];
+export function placePins<PinType extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly PinType[]) {
+  const placedBoxes: Box[] = [];
   return pins.flatMap((pin) => {
-    const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
-    const room = place && findSpaceBeside(layout, place, PIN_SIZE, others);
-    if (room === undefined) return [];
-    others.push(room);
-    return [{ ...pin, room }];
+    const replicaLayout = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
+    const box = replicaLayout && findSpaceBeside(layout, replicaLayout, PIN_SIZE, placedBoxes);
+    if (box === undefined) return [];
+    placedBoxes.push(box);
+    return [{ ...pin, room: box }];
   });
 }

@@ -27,10 +27,11 @@ function fromSavedScene({ at, step, guesses }: SavedLessonProgress): ResumePoint
 function toBuiltInChoices({ scenario, progress }: NonNullable<LoadedScenario["suspendedLesson"]>): LessonProgress {
   const builtIn = loadBuiltInLesson(scenario.name);
   if ("problem" in builtIn) return progress;
-  const guesses = progress.guesses.map((guess, at) => {
-    const [asked, today] = [progress.lesson.scenes[at]?.ask, builtIn.lesson.scenes[at]?.ask];
-    if (typeof guess !== "number" || asked?.kind !== "choose" || today?.kind !== "choose") return guess;
-    const position = today.choices.findIndex(({ is }) => deepEqual(is, asked.choices[guess]?.is));
+  const guesses = progress.guesses.map((guess, index) => {
+    const [savedQuestion, currentQuestion] = [progress.lesson.scenes[index]?.ask, builtIn.lesson.scenes[index]?.ask];
+    if (typeof guess !== "number" || savedQuestion?.kind !== "choose" || currentQuestion?.kind !== "choose")
+      return guess;
+    const position = currentQuestion.choices.findIndex(({ is }) => deepEqual(is, savedQuestion.choices[guess]?.is));
     return position < 0 ? undefined : position;
   });
   return { ...progress, guesses };
@@ -48,11 +49,15 @@ export function attachLessonProgress(content: RunContent, state: ViewState): Run
     const lesson = { ...suspendedLesson.progress.lesson, title: scenario.title };
     return { ...content, chapter: lesson, scene: { ...toSavedScene(suspendedLesson.progress), step: "free" } };
   }
-  const own = { ...content, chapter: { ...progress.lesson, title: scenario.title }, scene: toSavedScene(progress) };
+  const lessonContent = {
+    ...content,
+    chapter: { ...progress.lesson, title: scenario.title },
+    scene: toSavedScene(progress),
+  };
   return suspendedLesson === undefined
-    ? own
+    ? lessonContent
     : {
-        ...own,
+        ...lessonContent,
         within: { lesson: suspendedLesson.scenario.name, scene: toSavedScene(toBuiltInChoices(suspendedLesson)) },
       };
 }
@@ -77,15 +82,15 @@ function restoreParentLesson({ within }: RunContent): Pick<LoadedScenario, "susp
 
 /** Runs saved before model version 6 have no text in their search commands, so copy it from the built-in lesson. */
 function restoreSearchTexts(inputs: RunInputs, name: string | undefined): RunInputs {
-  const today = name === undefined ? undefined : loadBuiltInLesson(name);
-  if (today === undefined || "problem" in today) return inputs;
-  const commands = inputs.commands.map((timed) => {
-    const { at, command } = timed;
-    if (command.kind !== "search" || command.text !== undefined) return timed;
-    const [text] = today.inputs.commands.flatMap(({ at: then, command: known }) =>
-      then === at && known.kind === "search" && known.client === command.client ? [known.text] : [],
+  const currentLesson = name === undefined ? undefined : loadBuiltInLesson(name);
+  if (currentLesson === undefined || "problem" in currentLesson) return inputs;
+  const commands = inputs.commands.map((entry) => {
+    const { at, command } = entry;
+    if (command.kind !== "search" || command.text !== undefined) return entry;
+    const [text] = currentLesson.inputs.commands.flatMap(({ at: commandAt, command: original }) =>
+      commandAt === at && original.kind === "search" && original.client === command.client ? [original.text] : [],
     );
-    return { ...timed, command: { ...command, ...searchTextField(text) } };
+    return { ...entry, command: { ...command, ...searchTextField(text) } };
   });
   return { ...inputs, commands };
 }
@@ -106,9 +111,9 @@ export function restoreSavedLesson(content: RunContent): RestoredLesson | undefi
   };
   if (scene.step !== "free")
     return { scenario: { ...scenario, ...restoreParentLesson(content) }, left: fromSavedScene(scene) };
-  const free = { ...scenario, about: facts.tryThis, lesson: undefined };
+  const sandboxScenario = { ...scenario, about: facts.tryThis, lesson: undefined };
   return {
-    scenario: { ...free, suspendedLesson: { scenario, progress: restorePlayState(scenario, scene) } },
+    scenario: { ...sandboxScenario, suspendedLesson: { scenario, progress: restorePlayState(scenario, scene) } },
     left: undefined,
   };
 }

@@ -37,19 +37,19 @@ function Shape({ action }: { readonly action: number | null }) {
 
 /** Maps values from 0 up to a round number onto percentages, with integer ticks. */
 function createAxis(marks: readonly ExerciseMark[], measure: number, ticks: number) {
-  const most = Math.max(ticks, ...marks.map(({ values }) => values[measure] ?? 0));
-  const scale = scaleLinear([0, most], [0, 100]).nice(ticks);
+  const maxValue = Math.max(ticks, ...marks.map(({ values }) => values[measure] ?? 0));
+  const scale = scaleLinear([0, maxValue], [0, 100]).nice(ticks);
   return { place: (value = 0) => `${scale(value)}%`, ticks: scale.ticks(ticks).filter(Number.isInteger) };
 }
 
 function Legend({ turn: exercise, marks }: { readonly turn: ClassExercise; readonly marks: readonly ExerciseMark[] }) {
-  const all = [
+  const actions = [
     ...exercise.placed.actions.map(({ say }, action) => ({ say, action })),
     { say: "No action", action: null },
   ];
   return (
     <ul className="exercise-legend" aria-label="Runs per action">
-      {all.map(({ say, action }) => (
+      {actions.map(({ say, action }) => (
         <li key={action ?? "none"}>
           <Shape action={action} />
           <span className="grow">{say} </span>
@@ -64,50 +64,52 @@ function Legend({ turn: exercise, marks }: { readonly turn: ClassExercise; reado
 
 function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
   const services = useServices();
-  const [chosen, setChosen] = useState<string>();
+  const [selectedKey, setSelectedKey] = useState<string>();
   const { placed } = exercise;
   const marks = groupExerciseResults(exercise);
-  const [up, across] = [createAxis(marks, 0, 4), createAxis(marks, 1, 6)];
-  const pointed = marks.find(({ press }) => getSubmissionKey(press) === chosen);
-  const moveOn = (at: number) => (event: KeyboardEvent<HTMLElement>) => {
-    const by = ARROWS[event.key];
-    if (by === undefined) return;
+  const [yAxis, xAxis] = [createAxis(marks, 0, 4), createAxis(marks, 1, 6)];
+  const selectedMark = marks.find(({ press }) => getSubmissionKey(press) === selectedKey);
+  const createKeyHandler = (index: number) => (event: KeyboardEvent<HTMLElement>) => {
+    const delta = ARROWS[event.key];
+    if (delta === undefined) return;
     event.preventDefault();
-    event.currentTarget.parentElement?.querySelectorAll("button")[(at + by + marks.length) % marks.length]?.focus();
+    event.currentTarget.parentElement
+      ?.querySelectorAll("button")
+      [(index + delta + marks.length) % marks.length]?.focus();
   };
   return (
     <section className="exercise-chart" aria-label="Exercise results">
       <p className="exercise-up bold">↑ {placed.measures[0]?.label}</p>
       <div className="exercise-field">
         <div className="quiet digits" aria-hidden="true">
-          {up.ticks.map((tick) => (
-            <span key={tick} className="exercise-level" style={{ bottom: up.place(tick) }} data-tick={tick} />
+          {yAxis.ticks.map((tick) => (
+            <span key={tick} className="exercise-level" style={{ bottom: yAxis.place(tick) }} data-tick={tick} />
           ))}
-          {across.ticks.map((tick) => (
-            <span key={tick} className="exercise-tick" style={{ left: across.place(tick) }} data-tick={tick} />
+          {xAxis.ticks.map((tick) => (
+            <span key={tick} className="exercise-tick" style={{ left: xAxis.place(tick) }} data-tick={tick} />
           ))}
         </div>
-        {marks.map((mark, at) => {
+        {marks.map((mark, index) => {
           const { press, runs, values } = mark;
           // Marks at the same point are placed side by side.
-          const here = marks.filter((other) => String(other.values) === String(values));
-          const aside = here.indexOf(mark) - (here.length - 1) / 2;
+          const overlapping = marks.filter((otherMark) => String(otherMark.values) === String(values));
+          const offset = overlapping.indexOf(mark) - (overlapping.length - 1) / 2;
           return (
             <button
               key={getSubmissionKey(press)}
               type="button"
               className="exercise-mark"
               style={{
-                bottom: up.place(values[0]),
-                left: `calc(${across.place(values[1])} + ${aside} * var(--unit))`,
+                bottom: yAxis.place(values[0]),
+                left: `calc(${xAxis.place(values[1])} + ${offset} * var(--unit))`,
                 fontSize: `${getMarkScale(runs)}em`,
                 zIndex: MAX_SCALED_RUNS - Math.min(runs, MAX_SCALED_RUNS),
               }}
-              tabIndex={mark === (pointed ?? marks[0]) ? 0 : -1}
+              tabIndex={mark === (selectedMark ?? marks[0]) ? 0 : -1}
               aria-label={`${describeExerciseMark(placed, mark)} Play this run.`}
-              onFocus={() => setChosen(getSubmissionKey(press))}
-              onPointerEnter={() => setChosen(getSubmissionKey(press))}
-              onKeyDown={moveOn(at)}
+              onFocus={() => setSelectedKey(getSubmissionKey(press))}
+              onPointerEnter={() => setSelectedKey(getSubmissionKey(press))}
+              onKeyDown={createKeyHandler(index)}
               onClick={() => void playSubmission(services, exercise, press)}
             >
               <Shape action={press.action} />
@@ -119,9 +121,9 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
       <div className="exercise-side">
         <Legend turn={exercise} marks={marks} />
         <p className="exercise-caption quiet" aria-hidden="true">
-          {pointed === undefined
+          {selectedMark === undefined
             ? "Select a mark to replay it. Larger marks represent more runs."
-            : describeExerciseMark(placed, pointed)}
+            : describeExerciseMark(placed, selectedMark)}
         </p>
       </div>
     </section>
@@ -130,8 +132,8 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
 
 export function ExerciseChart() {
   const exercise = useEqualView((state) => {
-    const found = getProjectedExercise(state);
-    return found?.isRevealed === true ? found : undefined;
+    const projected = getProjectedExercise(state);
+    return projected?.isRevealed === true ? projected : undefined;
   });
   const stage = document.querySelector(".app-stage");
   return exercise === undefined || stage === null ? null : createPortal(<Chart turn={exercise} />, stage);

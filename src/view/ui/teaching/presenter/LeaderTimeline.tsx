@@ -24,13 +24,15 @@ const WINDOW_SECONDS = 12;
 export function layoutTermSegments(leaderships: readonly Leadership[], now: Micros) {
   const end = toSeconds(now);
   const begin = Math.max(0, end - WINDOW_SECONDS);
-  const placeOf = (at: number) => (100 * (at - begin)) / (end - begin);
+  const percentOf = (at: number) => (100 * (at - begin)) / (end - begin);
   return leaderships.flatMap(({ replicaId, term, from, to }) => {
-    const isOver = to !== undefined && to <= now;
-    const [left, right] = [Math.max(begin, toSeconds(from)), isOver ? toSeconds(to) : end];
+    const hasEnded = to !== undefined && to <= now;
+    const [left, right] = [Math.max(begin, toSeconds(from)), hasEnded ? toSeconds(to) : end];
     if (right <= left) return [];
-    const say = `${shownName(replicaId)} ${isOver ? "led" : "leads"} term ${term}`;
-    return [{ term, from, say, leads: !isOver, left: placeOf(left), width: placeOf(right) - placeOf(left) }];
+    const label = `${shownName(replicaId)} ${hasEnded ? "led" : "leads"} term ${term}`;
+    return [
+      { term, from, say: label, leads: !hasEnded, left: percentOf(left), width: percentOf(right) - percentOf(left) },
+    ];
   });
 }
 
@@ -39,24 +41,24 @@ type TermSegment = ReturnType<typeof layoutTermSegments>[number];
 /** A past overlap between two leaders gets separate lanes only if it is at least this wide. */
 const MIN_OVERLAP_PERCENT = 2;
 
-function areConcurrent(one: TermSegment, other: TermSegment): boolean {
-  const right = Math.min(one.left + one.width, other.left + other.width);
-  return one !== other && ((one.leads && other.leads) || right - Math.max(one.left, other.left) >= MIN_OVERLAP_PERCENT);
+function areConcurrent(a: TermSegment, b: TermSegment): boolean {
+  const right = Math.min(a.left + a.width, b.left + b.width);
+  return a !== b && ((a.leads && b.leads) || right - Math.max(a.left, b.left) >= MIN_OVERLAP_PERCENT);
 }
 
 /** Adds each segment's top and height in percent. Concurrent leaders share the height. */
 export function assignTermLanes(terms: readonly TermSegment[]) {
   const lanes: number[] = [];
   for (const part of terms) {
-    const taken = lanes.filter((_, at) => areConcurrent(part, terms[at] ?? part));
-    let free = 0;
-    while (taken.includes(free)) free += 1;
-    lanes.push(free);
+    const takenLanes = lanes.filter((_, index) => areConcurrent(part, terms[index] ?? part));
+    let freeLane = 0;
+    while (takenLanes.includes(freeLane)) freeLane += 1;
+    lanes.push(freeLane);
   }
-  const share = 100 / (Math.max(0, ...lanes) + 1);
-  return terms.map((part, at) =>
-    terms.some((other) => areConcurrent(part, other))
-      ? { ...part, top: share * (lanes[at] ?? 0), height: share }
+  const laneHeight = 100 / (Math.max(0, ...lanes) + 1);
+  return terms.map((part, index) =>
+    terms.some((term) => areConcurrent(part, term))
+      ? { ...part, top: laneHeight * (lanes[index] ?? 0), height: laneHeight }
       : { ...part, top: 0, height: 100 },
   );
 }
@@ -66,26 +68,26 @@ const MIN_LABELLED_PERCENT = 20;
 
 /** Returns the longest period without a leader, or undefined if it is too narrow for a label. */
 export function findLongestLeaderGap(terms: ReturnType<typeof layoutTermSegments>) {
-  const ends = [...terms.map(({ left }) => left), 100];
-  const gaps = ends.map((right, at) => {
-    const before = terms.slice(0, at).map(({ left, width }) => left + width);
-    return { left: Math.max(0, ...before), width: right - Math.max(0, ...before), next: terms[at] };
+  const gapEnds = [...terms.map(({ left }) => left), 100];
+  const gaps = gapEnds.map((right, index) => {
+    const earlierEnds = terms.slice(0, index).map(({ left, width }) => left + width);
+    return { left: Math.max(0, ...earlierEnds), width: right - Math.max(0, ...earlierEnds), next: terms[index] };
   });
   const { left, width, next } = gaps.reduce((widest, gap) => (gap.width > widest.width ? gap : widest));
   if (width < MIN_LABELLED_PERCENT) return undefined;
   // Mention a newly elected leader here, because its own segment is still too narrow for a label.
-  const follows = next !== undefined && next.width < MIN_LABELLED_PERCENT ? `, then ${next.say}` : "";
-  return { left, width, say: next === undefined ? "no leader" : `no leader${follows}` };
+  const nextSuffix = next !== undefined && next.width < MIN_LABELLED_PERCENT ? `, then ${next.say}` : "";
+  return { left, width, say: next === undefined ? "no leader" : `no leader${nextSuffix}` };
 }
 
 /** Returns a segment for each recent outage, cut off at `now`. Positions and widths are in percent. */
 export function layoutOutageSegments(bars: readonly OutageBar[], now: Micros) {
   const end = toSeconds(now);
   const begin = Math.max(0, end - WINDOW_SECONDS);
-  const placeOf = (at: Micros) => (100 * Math.max(0, toSeconds(at) - begin)) / (end - begin);
+  const percentOf = (at: Micros) => (100 * Math.max(0, toSeconds(at) - begin)) / (end - begin);
   return bars.flatMap((bar) => {
     const to = earlier(bar.to ?? now, now);
-    const [left, right] = [placeOf(bar.from), placeOf(to)];
+    const [left, right] = [percentOf(bar.from), percentOf(to)];
     return right > left
       ? { from: bar.from, left, width: right - left, labels: listOutageLabels({ ...bar, to }, now) }
       : [];
@@ -109,23 +111,26 @@ function OutageStrip({ bars, now, top, height }: OutageStripProps) {
 /** The row below the leaders. Only the widest outage is labelled, because text is large on a projector. */
 function OutageRow({ bars, now }: Pick<OutageStripProps, "bars" | "now">) {
   const segments = layoutOutageSegments(bars, now);
-  const [widest] = segments.toSorted((a, b) => b.width - a.width);
-  if (widest === undefined) return <div className="present-outages" />;
-  const { left, width, labels } = widest;
-  const index = segments.indexOf(widest);
+  const [widestSegment] = segments.toSorted((a, b) => b.width - a.width);
+  if (widestSegment === undefined) return <div className="present-outages" />;
+  const { left, width, labels } = widestSegment;
+  const index = segments.indexOf(widestSegment);
   const [previous, next] = [segments[index - 1], segments[index + 1]];
-  const freeFrom = previous === undefined ? 0 : previous.left + previous.width;
-  const inside = { left, width, side: "inside" };
-  const before = { left: freeFrom, width: left - freeFrom, side: "before" };
-  const after = { left: left + width, width: (next?.left ?? 100) - left - width, side: "after" };
-  const place = [before, after].reduce((best, other) => (other.width > best.width ? other : best), inside);
+  const minX = previous === undefined ? 0 : previous.left + previous.width;
+  const insideSpace = { left, width, side: "inside" };
+  const spaceBefore = { left: minX, width: left - minX, side: "before" };
+  const spaceAfter = { left: left + width, width: (next?.left ?? 100) - left - width, side: "after" };
+  const labelSpace = [spaceBefore, spaceAfter].reduce(
+    (best, candidate) => (candidate.width > best.width ? candidate : best),
+    insideSpace,
+  );
   return (
     <div className="present-outages relative" role="img" aria-label={labels[0]}>
       <OutageStrip bars={bars} now={now} top="0" height="100%" />
       <span
         className="present-outage-label strong"
-        data-side={place.side}
-        style={{ left: `${place.left}%`, width: `${place.width}%` }}
+        data-side={labelSpace.side}
+        style={{ left: `${labelSpace.left}%`, width: `${labelSpace.width}%` }}
       >
         <span>{labels[0]}</span>
       </span>
@@ -141,7 +146,7 @@ interface ShardTermsProps {
 
 /** Draws one unlabelled row per shard. */
 function ShardTerms({ leaders, outages, now }: ShardTermsProps) {
-  const share = 100 / leaders.length;
+  const rowHeight = 100 / leaders.length;
   const hues = leaders.map(stableTermHues);
   const parts = leaders.flatMap((spans, shard) => layoutTermSegments(spans, now).map((part) => ({ ...part, shard })));
   return (
@@ -151,11 +156,22 @@ function ShardTerms({ leaders, outages, now }: ShardTermsProps) {
           key={`${shard} ${term} ${from}`}
           className="present-term"
           data-hue={hues[shard]?.(term)}
-          style={{ left: `${left}%`, width: `${width}%`, top: `${shard * share}%`, height: `calc(${share}% - 1px)` }}
+          style={{
+            left: `${left}%`,
+            width: `${width}%`,
+            top: `${shard * rowHeight}%`,
+            height: `calc(${rowHeight}% - 1px)`,
+          }}
         />
       ))}
       {outages.map((bars, shard) => (
-        <OutageStrip key={shard} bars={bars} now={now} top={`${shard * share}%`} height={`calc(${share}% - 1px)`} />
+        <OutageStrip
+          key={shard}
+          bars={bars}
+          now={now}
+          top={`${shard * rowHeight}%`}
+          height={`calc(${rowHeight}% - 1px)`}
+        />
       ))}
     </div>
   );

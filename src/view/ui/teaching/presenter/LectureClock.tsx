@@ -6,8 +6,8 @@ const MINUTE_MS = 60_000;
 
 /** Milliseconds as minutes and seconds, such as "7:05". */
 function formatMinutes(milliseconds: number): string {
-  const whole = Math.max(0, Math.floor(milliseconds / 1_000));
-  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
+  const totalSeconds = Math.max(0, Math.floor(milliseconds / 1_000));
+  return `${Math.floor(totalSeconds / 60)}:${String(totalSeconds % 60).padStart(2, "0")}`;
 }
 
 /** Returns `Date.now()`, updated every second. */
@@ -37,12 +37,12 @@ function Timetable({ plan, minute }: { readonly plan: LecturePlan; readonly minu
   return (
     <div className="spreads relative at-middle">
       <ol className="line gap-0" aria-label="Lessons">
-        {chapters.map(({ say, until, isOpen }, at) => (
+        {chapters.map(({ say, until, isOpen }, index) => (
           <li
             key={say}
             className="inverts narrow box pad-x-2"
             aria-current={isOpen ? "step" : undefined}
-            style={{ flexGrow: until - (chapters[at - 1]?.until ?? 0) }}
+            style={{ flexGrow: until - (chapters[index - 1]?.until ?? 0) }}
           >
             <span className="bold block">
               <span className="only-read">Lesson </span>
@@ -68,8 +68,8 @@ function Timetable({ plan, minute }: { readonly plan: LecturePlan; readonly minu
 export function LectureClock({ lecture }: { readonly lecture: LectureView }) {
   const now = useWallClock();
   const { began, plan } = lecture;
-  const spent = now - began;
-  const behind = plan === null ? 0 : spent - plan.scene * MINUTE_MS;
+  const elapsedMs = now - began;
+  const behindMs = plan === null ? 0 : elapsedMs - plan.scene * MINUTE_MS;
   const name = plan === null || plan.chapters.length > 0 ? "Lecture" : "Lesson";
   return (
     <header className="gap-4 line wrap baseline whole-row">
@@ -83,8 +83,8 @@ export function LectureClock({ lecture }: { readonly lecture: LectureView }) {
             <br />
             this scene ends at {formatMinutes(plan.scene * MINUTE_MS)}
           </p>
-          {behind >= 1_000 ? <strong className="lecturer-over round">{formatMinutes(behind)} behind</strong> : null}
-          <Timetable plan={plan} minute={spent / MINUTE_MS} />
+          {behindMs >= 1_000 ? <strong className="lecturer-over round">{formatMinutes(behindMs)} behind</strong> : null}
+          <Timetable plan={plan} minute={elapsedMs / MINUTE_MS} />
         </>
       )}
     </header>

@@ -32,19 +32,19 @@ interface ProjectorState {
 }
 
 function useProjectorChannel(id: LectureId): readonly [ProjectorState, (request: LecturerWindowMessage) => void] {
-  const [heard, setHeard] = useState<ProjectorState>({ lecture: undefined, isThere: false });
+  const [projector, setProjector] = useState<ProjectorState>({ lecture: undefined, isThere: false });
   const line = useRef<WindowChannel<LecturerWindowMessage>>(undefined);
   useEffect(() => {
-    const opened = connectToProjectorWindow(id, (message) =>
-      setHeard(({ lecture }) =>
+    const channel = connectToProjectorWindow(id, (message) =>
+      setProjector(({ lecture }) =>
         message.kind === "shows" ? { lecture: message.lecture, isThere: true } : { lecture, isThere: false },
       ),
     );
-    line.current = opened;
-    opened.say({ kind: "hello" });
-    return () => opened.close();
+    line.current = channel;
+    channel.say({ kind: "hello" });
+    return () => channel.close();
   }, [id]);
-  return [heard, (request) => line.current?.say(request)];
+  return [projector, (request) => line.current?.say(request)];
 }
 
 interface SideProps {
@@ -66,7 +66,7 @@ function ProjectorColumn({ lecture, say }: SideProps) {
     isVoting,
     advice,
   } = lecture;
-  const press = (pressed: PresenterButton) => () => say({ kind: "press", press: pressed });
+  const press = (button: PresenterButton) => () => say({ kind: "press", press: button });
   return (
     <section className="column gap-4" aria-labelledby="lecturer-class">
       <div className="apart quiet line gap-0">
@@ -92,7 +92,7 @@ function ProjectorColumn({ lecture, say }: SideProps) {
       <ExerciseActions actions={lecture.actions} />
       <VoteCountList
         lecture={lecture}
-        onCount={(at, hands) => say({ kind: "count", question, place: at, hands: hands ?? null })}
+        onCount={(optionIndex, count) => say({ kind: "count", question, place: optionIndex, hands: count ?? null })}
       />
       {isVoting && (classSession !== null || advice !== "") ? (
         <p className="lecturer-advice">
@@ -193,11 +193,11 @@ function PresentationClosed({ id, lesson }: { readonly id: LectureId; readonly l
 }
 
 function ConnectedWindow({ id }: { readonly id: LectureId }) {
-  const [{ lecture, isThere }, say] = useProjectorChannel(id);
+  const [{ lecture, isThere }, send] = useProjectorChannel(id);
   const isBlack = useEffectEvent(() => lecture?.isBlack === true);
-  const onPress = useEffectEvent((press: PresenterButton) => say({ kind: "press", press }));
+  const onPress = useEffectEvent((press: PresenterButton) => send({ kind: "press", press }));
   const onKey = useEffectEvent((key: string) => {
-    if (key === "v") say({ kind: "voteAgain", question: lecture?.question ?? "" });
+    if (key === "v") send({ kind: "voteAgain", question: lecture?.question ?? "" });
     return key === "v";
   });
   useEffect(() => installPresenterKeys({ isBlack, onPress, onKey }), []);
@@ -208,8 +208,8 @@ function ConnectedWindow({ id }: { readonly id: LectureId }) {
       {lecture === undefined || !isThere ? null : (
         <>
           <LectureClock lecture={lecture} />
-          <ProjectorColumn lecture={lecture} say={say} />
-          <NotesColumn lecture={lecture} say={say} />
+          <ProjectorColumn lecture={lecture} say={send} />
+          <NotesColumn lecture={lecture} say={send} />
         </>
       )}
     </main>
@@ -231,7 +231,7 @@ function LecturerWindow({ asked }: { readonly asked: string }) {
   );
 }
 
-/** Renders the lecturer's window into `place`. `asked` is the lecture id from the URL. */
-export function mountLecturerWindow(place: HTMLElement, asked: string): void {
-  createRoot(place).render(<LecturerWindow asked={asked} />);
+/** Renders the lecturer's window into `container`. `lectureId` is the lecture id from the URL. */
+export function mountLecturerWindow(container: HTMLElement, lectureId: string): void {
+  createRoot(container).render(<LecturerWindow asked={lectureId} />);
 }

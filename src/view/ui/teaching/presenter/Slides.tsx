@@ -37,9 +37,9 @@ function LessonControls({ lecture }: { readonly lecture: LectureView }) {
   const services = useServices();
   const { next, otherVote, talkingSince } = lecture;
   const progress = useView((state) => (isLessonLoading(state) ? undefined : selectLessonProgress(state)));
-  const answered = progress?.step === "answered" ? getSceneQuestion(progress) : undefined;
+  const answeredQuestion = progress?.step === "answered" ? getSceneQuestion(progress) : undefined;
   const canMark = useView((state) => getUpcomingShopKey(state) !== undefined);
-  const isHeld = useView((state) => getLessonPauseReason(state) !== undefined);
+  const isPausedByLesson = useView((state) => getLessonPauseReason(state) !== undefined);
   return (
     <div className="present-steps rows fixed to-middle">
       {talkingSince === null ? null : (
@@ -56,8 +56,8 @@ function LessonControls({ lecture }: { readonly lecture: LectureView }) {
       {canMark ? (
         <LinkButton onPress={() => handlePresenterInput(services, "tell")}>{lecture.room?.tell}</LinkButton>
       ) : null}
-      {answered === undefined ? null : <OtherModeLink question={answered} />}
-      {isHeld && progress !== undefined ? (
+      {answeredQuestion === undefined ? null : <OtherModeLink question={answeredQuestion} />}
+      {isPausedByLesson && progress !== undefined ? (
         <LinkButton onPress={() => openSandbox(services)}>X: what if…</LinkButton>
       ) : null}
     </div>
@@ -69,7 +69,13 @@ function VoteResults({ lecture }: { readonly lecture: LectureView }) {
   const services = useServices();
   const moves = { options: lecture.options, moves: lecture.room?.moves ?? [] };
   if (canDrawVoteFlow(moves)) return <VoteFlowChart {...moves} />;
-  return <VoteCountList lecture={lecture} isPublic onCount={(place, hands) => setHandCount(services, place, hands)} />;
+  return (
+    <VoteCountList
+      lecture={lecture}
+      isPublic
+      onCount={(optionIndex, count) => setHandCount(services, optionIndex, count)}
+    />
+  );
 }
 
 interface SlidesProps {
@@ -88,7 +94,7 @@ export function Slides({ lecture, isCovered }: SlidesProps) {
   // The explanation of a wrong answer takes the place of the answers, unless it refers to a curve by its number.
   const showsAnswers = hasAnswers && (lecture.refutation === "" || options.some(({ curve }) => curve !== ""));
   // A long remark on the figures beside it stays small, because those figures need the space.
-  const isRemark = isChangeable || actions.length > 0 || (lecture.hasSecond && !isVoting && options.length > 0);
+  const showsRemark = isChangeable || actions.length > 0 || (lecture.hasSecond && !isVoting && options.length > 0);
   return (
     <>
       <section
@@ -111,7 +117,7 @@ export function Slides({ lecture, isCovered }: SlidesProps) {
                   <UnbrokenText text={title} />
                 </h1>
                 <div className="present-notes">
-                  <p className={isRemark ? "small quiet balanced" : "medium quiet"}>{more}</p>
+                  <p className={showsRemark ? "small quiet balanced" : "medium quiet"}>{more}</p>
                   <CommonMistakeNote lecture={lecture} onTry={() => handlePresenterInput(services, "try")} />
                 </div>
               </div>

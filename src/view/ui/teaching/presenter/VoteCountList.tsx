@@ -15,7 +15,7 @@ interface VoteCountListProps {
   readonly lecture: LectureView;
   /** True on the projector, which hides phone votes until the reveal. */
   readonly isPublic?: boolean;
-  readonly onCount: (place: number, hands: number | undefined) => void;
+  readonly onCount: (optionIndex: number, count: number | undefined) => void;
 }
 
 /** Enter moves to the next answer. After the last one, keys control the presentation again. */
@@ -33,12 +33,12 @@ function onEnter(event: KeyboardEvent<HTMLInputElement>): void {
 interface FieldProps {
   readonly option: LectureOption;
   readonly placeholder: string | undefined;
-  readonly onHands: (hands: number | undefined) => void;
+  readonly onHands: (count: number | undefined) => void;
 }
 
 /** The input for raised hands. While the user types, delayed updates from the other window are ignored. */
-function HandsField({ option, placeholder, onHands }: FieldProps) {
-  const [typed, setTyped] = useState<string>();
+function HandCountField({ option, placeholder, onHands }: FieldProps) {
+  const [text, setText] = useState<string>();
   return (
     <input
       className="votes-count field-input fixed strong to-right"
@@ -47,14 +47,14 @@ function HandsField({ option, placeholder, onHands }: FieldProps) {
       autoComplete="off"
       aria-label={`Hands for ${option.say}`}
       placeholder={placeholder}
-      value={typed ?? option.typed ?? ""}
+      value={text ?? option.typed ?? ""}
       onChange={({ target }) => {
         const digits = target.value.replace(/\D/g, "").slice(0, 3);
-        setTyped(digits);
+        setText(digits);
         onHands(digits === "" ? undefined : Number(digits));
       }}
       onKeyDown={onEnter}
-      onBlur={() => setTyped(undefined)}
+      onBlur={() => setText(undefined)}
     />
   );
 }
@@ -67,12 +67,14 @@ interface BarScales {
 
 /**
  * After a vote, each bar shows its share of that round. During a vote the scale is fixed at the number of phones
- * (`here`) or a default class size, so that it does not shift while a bar is dragged.
+ * (`phoneCount`) or a default class size, so that it does not shift while a bar is dragged.
  */
-function computeBarScales(options: readonly LectureOption[], isVoting: boolean, here: number): BarScales {
+function computeBarScales(options: readonly LectureOption[], isVoting: boolean, phoneCount: number): BarScales {
   const [first, second] = [options.map((option) => option.first ?? 0), options.map((option) => option.second ?? 0)];
-  const most = Math.max(here || DEFAULT_CLASS_SIZE, ...first, ...second);
-  return isVoting ? { first: most, second: most } : { first: sumVotes(first) || 1, second: sumVotes(second) || 1 };
+  const maxVotes = Math.max(phoneCount || DEFAULT_CLASS_SIZE, ...first, ...second);
+  return isVoting
+    ? { first: maxVotes, second: maxVotes }
+    : { first: sumVotes(first) || 1, second: sumVotes(second) || 1 };
 }
 
 interface RowProps {
@@ -82,7 +84,7 @@ interface RowProps {
   readonly hasCounts: boolean;
   /** True if phones also vote, so that the total can exceed the hands entered. */
   readonly hasPhones: boolean;
-  readonly onHands: (hands: number | undefined) => void;
+  readonly onHands: (count: number | undefined) => void;
 }
 
 /** A bar for the raised hands, or two after a second vote. While the class votes, pointers can drag it. */
@@ -144,7 +146,7 @@ function Row(row: RowProps) {
       {hasCounts && curve === "" ? <Bar {...row} /> : null}
       {hasCounts && (hasSecond || !isInField) ? <CountOf vote="first vote" hands={first} /> : null}
       {hasCounts && hasSecond && !isInField ? <CountOf vote="after discussion" hands={second} /> : null}
-      {isVoting ? <HandsField option={option} placeholder={hasPhones ? "+" : undefined} onHands={onHands} /> : null}
+      {isVoting ? <HandCountField option={option} placeholder={hasPhones ? "+" : undefined} onHands={onHands} /> : null}
     </li>
   );
 }
@@ -169,7 +171,7 @@ export function CommonMistakeNote({ lecture, onTry }: { readonly lecture: Lectur
 export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountListProps) {
   const { options, isVoting, question, room: classSession } = lecture;
   if (options.length === 0) return null;
-  const full = computeBarScales(options, isVoting, classSession?.here ?? 0);
+  const scales = computeBarScales(options, isVoting, classSession?.here ?? 0);
   const hasPhones =
     (classSession?.here ?? 0) > 0 ||
     options.some(({ first, second, typed }) => (lecture.hasSecond ? second : first) !== typed);
@@ -181,15 +183,15 @@ export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountL
       aria-label="Answers"
       data-secret={isSecret ? "" : undefined}
     >
-      {options.map((option, place) => (
+      {options.map((option, index) => (
         <Row
           key={`${question} ${option.digit}`}
           option={option}
           lecture={lecture}
-          full={full}
+          full={scales}
           hasCounts={hasCounts}
           hasPhones={hasPhones}
-          onHands={(hands) => onCount(place, hands)}
+          onHands={(count) => onCount(index, count)}
         />
       ))}
     </ol>

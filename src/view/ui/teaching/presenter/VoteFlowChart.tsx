@@ -18,17 +18,17 @@ interface VoteFlowChartProps {
   readonly moves: readonly (readonly number[])[];
 }
 
-const sum = (numbers: readonly number[]) => numbers.reduce((all, some) => all + some, 0);
+const sum = (numbers: readonly number[]) => numbers.reduce((total, value) => total + value, 0);
 
 /** If there are too many answers, drops the wrong ones that nobody chose. */
 function selectRows(options: readonly LectureOption[]) {
-  const all = options.map((option, place) => ({
+  const allRows = options.map((option, index) => ({
     ...option,
-    place,
+    place: index,
     first: option.first ?? 0,
     second: option.second ?? 0,
   }));
-  return all.filter(({ first, second, isRight }) => all.length <= MAX_ROWS || isRight || first + second > 0);
+  return allRows.filter(({ first, second, isRight }) => allRows.length <= MAX_ROWS || isRight || first + second > 0);
 }
 
 /** False for curve questions, whose answers need the space that the ribbons would take. */
@@ -40,31 +40,31 @@ export function canDrawVoteFlow({ options, moves }: VoteFlowChartProps): boolean
 function layoutRows(options: readonly LectureOption[]) {
   const rows = selectRows(options);
   const height = (1 + ROW_GAP_FRACTION) * Math.max(...rows.flatMap(({ first, second }) => [first, second]));
-  return rows.map((row, at) => {
-    const middle = (at + 0.5) * height;
+  return rows.map((row, index) => {
+    const middle = (index + 0.5) * height;
     return { ...row, height, left: middle - row.first / 2, right: middle - row.second / 2 };
   });
 }
 
 function ribbon(from: number, to: number, width: number): string {
-  const down = `M${BAR_WIDTH} ${from}C50 ${from} 50 ${to} ${100 - BAR_WIDTH} ${to}`;
-  return `${down}v${width}C50 ${to + width} 50 ${from + width} ${BAR_WIDTH} ${from + width}z`;
+  const downPath = `M${BAR_WIDTH} ${from}C50 ${from} 50 ${to} ${100 - BAR_WIDTH} ${to}`;
+  return `${downPath}v${width}C50 ${to + width} 50 ${from + width} ${BAR_WIDTH} ${from + width}z`;
 }
 
 export function VoteFlowChart({ options, moves }: VoteFlowChartProps) {
   const rows = layoutRows(options);
-  const moved = (from: { readonly place: number }, to: { readonly place: number }) =>
+  const countMoved = (from: { readonly place: number }, to: { readonly place: number }) =>
     moves[from.place]?.[to.place] ?? 0;
-  const ribbons = rows.flatMap((from, one) =>
-    rows.map((to, two) => {
-      const start = from.left + sum(rows.slice(0, two).map((above) => moved(from, above)));
-      const end = to.right + sum(rows.slice(0, one).map((above) => moved(above, to)));
-      return { from, to, phones: moved(from, to), path: ribbon(start, end, moved(from, to)) };
+  const ribbons = rows.flatMap((from, fromIndex) =>
+    rows.map((to, toIndex) => {
+      const start = from.left + sum(rows.slice(0, toIndex).map((earlierRow) => countMoved(from, earlierRow)));
+      const end = to.right + sum(rows.slice(0, fromIndex).map((earlierRow) => countMoved(earlierRow, to)));
+      return { from, to, phones: countMoved(from, to), path: ribbon(start, end, countMoved(from, to)) };
     }),
   );
-  const drawn = ribbons.filter(({ phones }) => phones > 0);
-  const changes = drawn.filter(({ from, to }) => from !== to);
-  const spoken = changes
+  const visibleRibbons = ribbons.filter(({ phones }) => phones > 0);
+  const changes = visibleRibbons.filter(({ from, to }) => from !== to);
+  const description = changes
     .map(({ from, to, phones }) => `${phones} switched from “${from.say}” to “${to.say}”.`)
     .join(" ");
   return (
@@ -92,9 +92,9 @@ export function VoteFlowChart({ options, moves }: VoteFlowChartProps) {
         viewBox={`0 0 100 ${sum(rows.map(({ height }) => height))}`}
         preserveAspectRatio="none"
         role="img"
-        aria-label={spoken || "Nobody changed their answer."}
+        aria-label={description || "Nobody changed their answer."}
       >
-        {drawn.map(({ from, to, path }) => (
+        {visibleRibbons.map(({ from, to, path }) => (
           <path key={`${from.place} ${to.place}`} d={path} data-won={to.isRight && !from.isRight ? "" : undefined} />
         ))}
         {rows.map(({ place, left, right, first, second }) => (

@@ -23,7 +23,7 @@ class TokenRejectedError extends Error {}
 
 export interface ClassServerListener {
   readonly onEvent: (event: LecturerEvent) => void;
-  readonly onEnd: (why: "lost" | "refused") => void;
+  readonly onEnd: (reason: "lost" | "refused") => void;
 }
 
 async function requestFromServer(key: string, signal: AbortSignal, message?: LecturerRequest): Promise<Response> {
@@ -92,10 +92,10 @@ export class ClassServerConnection {
     while (!this.#isClosed) {
       const key = getLecturerToken();
       if (key !== undefined) {
-        const why = await this.#listen(key);
-        if (why === "refused") discardLecturerToken(key);
-        if (why === "refused" && getLecturerToken() !== undefined && getLecturerToken() !== key) continue;
-        if (!this.#isClosed) this.#listener.onEnd(why);
+        const reason = await this.#listen(key);
+        if (reason === "refused") discardLecturerToken(key);
+        if (reason === "refused" && getLecturerToken() !== undefined && getLecturerToken() !== key) continue;
+        if (!this.#isClosed) this.#listener.onEnd(reason);
       }
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_DELAY_MS));
     }

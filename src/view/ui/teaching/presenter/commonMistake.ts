@@ -24,15 +24,19 @@ export function findCommonMistake(state: ViewState): Mistake | undefined {
   if (question === undefined || truth === undefined) return undefined;
   const { first, second } = tallyVotes(selectVotes(state));
   const count = [second, first].find((vote) => sumVotes(vote) !== undefined);
-  const wrong = buildVoteOptions(question, state.replicas, truth)
-    .map((answer, at) => ({ ...answer, hands: count && (count[at] ?? 0) }))
+  const wrongOptions = buildVoteOptions(question, state.replicas, truth)
+    .map((answer, index) => ({ ...answer, hands: count && (count[index] ?? 0) }))
     .filter(
       ({ isRight, hands, guess }) => !isRight(truth) && (hands === undefined ? guess === question.tempting : hands > 0),
     );
-  const [most] = wrong.toSorted((one, other) => (other.hands ?? 0) - (one.hands ?? 0));
-  const reason = most && explainWrongGuess(question, truth, most.guess);
-  if (most === undefined || reason === undefined) return undefined;
-  return { say: most.curve === "" ? `“${most.say}”` : `curve ${most.digit}`, hands: most.hands, reason };
+  const [commonest] = wrongOptions.toSorted((a, b) => (b.hands ?? 0) - (a.hands ?? 0));
+  const reason = commonest && explainWrongGuess(question, truth, commonest.guess);
+  if (commonest === undefined || reason === undefined) return undefined;
+  return {
+    say: commonest.curve === "" ? `“${commonest.say}”` : `curve ${commonest.digit}`,
+    hands: commonest.hands,
+    reason,
+  };
 }
 
 /** Whether the step that explains the mistake to the class is next or on screen. Without votes there is no such step. */

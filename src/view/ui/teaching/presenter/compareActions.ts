@@ -18,13 +18,13 @@ function meanOutcome(exercise: ClassExercise, action: number | null, measure: nu
 export function listActionOutcomes(exercise: ClassExercise): string[] {
   const { actions, measures } = exercise.placed;
   const describe = (name: string, action: number | null): string =>
-    `${name}: ${measures.map(({ label }, at) => `${meanOutcome(exercise, action, at)} ${label}`).join(", ")}`;
+    `${name}: ${measures.map(({ label }, index) => `${meanOutcome(exercise, action, index)} ${label}`).join(", ")}`;
   return [...actions.map(({ say }, action) => describe(say, action)), describe("No action", null)];
 }
 
 function describeGainAndCost(exercise: ClassExercise, action: number): string | undefined {
-  const effects = exercise.placed.measures.map(({ of, label }, at) => {
-    const change = meanOutcome(exercise, action, at) - meanOutcome(exercise, null, at);
+  const effects = exercise.placed.measures.map(({ of, label }, index) => {
+    const change = meanOutcome(exercise, action, index) - meanOutcome(exercise, null, index);
     return { benefit: HIGHER_IS_BETTER.has(of) ? change : -change, text: `${change < 0 ? "fewer" : "more"} ${label}` };
   });
   const [gain, cost] = [effects.find(({ benefit }) => benefit > 0), effects.find(({ benefit }) => benefit < 0)];
@@ -33,12 +33,12 @@ function describeGainAndCost(exercise: ClassExercise, action: number): string | 
 
 /** Returns undefined unless an action improves one measure at the expense of the other. */
 export function describeTradeOff(exercise: ClassExercise): string | undefined {
-  const all = exercise.placed.actions.map(({ say }, action) => ({
+  const actions = exercise.placed.actions.map(({ say }, action) => ({
     say,
     effect: describeGainAndCost(exercise, action),
   }));
-  const first = all.find(({ effect }) => effect !== undefined);
+  const first = actions.find(({ effect }) => effect !== undefined);
   if (first === undefined) return undefined;
-  const isShared = all.length > 1 && all.every(({ effect }) => effect === first.effect);
+  const isShared = actions.length > 1 && actions.every(({ effect }) => effect === first.effect);
   return `${isShared ? "Every action" : `“${first.say}”`} means ${first.effect}.`;
 }

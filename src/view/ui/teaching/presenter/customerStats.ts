@@ -16,41 +16,41 @@ export function groupPhonesByClient(
   comparison: SearchComparison,
   numbers: readonly number[],
 ): Pick<ClassCustomers, "product" | "shops"> {
-  const seen = frame.clients.map(({ clientId: shop }) => {
-    const { replicaId: server, answer } = getClientResults(frame, comparison, shop);
-    const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === shop).length;
+  const clientViews = frame.clients.map(({ clientId }) => {
+    const { replicaId: server, answer } = getClientResults(frame, comparison, clientId);
+    const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === clientId).length;
     const products = answer?.products.filter(({ isShown }) => isShown);
-    return { shop, server: server === undefined ? "" : shownName(server), phones, products };
+    return { shop: clientId, server: server === undefined ? "" : shownName(server), phones, products };
   });
-  const visited = seen.filter(({ phones }) => phones > 0);
-  const all = visited.flatMap(({ products }) => products ?? []);
-  const named = (all.find(hasStalePrice) ?? all[0])?.item;
+  const visited = clientViews.filter(({ phones }) => phones > 0);
+  const allProducts = visited.flatMap(({ products }) => products ?? []);
+  const featuredItem = (allProducts.find(hasStalePrice) ?? allProducts[0])?.item;
   const shops = visited.map(({ shop, server, phones, products }): ClientAudience => {
-    const own = products?.find(({ item }) => item.id === named?.id);
+    const shownProduct = products?.find(({ item }) => item.id === featuredItem?.id);
     const sees = products === undefined ? "nothing" : products.some(hasStalePrice) ? "old" : "fresh";
     return {
       name: formatClientName(shop),
       server,
       phones,
       sees,
-      price: own === undefined ? "" : formatProductValue(own.item.payload),
+      price: shownProduct === undefined ? "" : formatProductValue(shownProduct.item.payload),
     };
   });
-  return { product: named?.payload.name ?? "", shops };
+  return { product: featuredItem?.payload.name ?? "", shops };
 }
 
 /** Counts the phone orders issued so far, and how many were acknowledged, at risk, lost or discarded by a restore. */
 export function countOrderOutcomes({ inputs, commands, outcomes }: RunProgress): NonNullable<ClassCustomers["orders"]> {
-  const fates = [...findPhoneOrders(inputs.commands.slice(0, commands)).keys()].map((number) =>
+  const orderOutcomes = [...findPhoneOrders(inputs.commands.slice(0, commands)).keys()].map((number) =>
     outcomes.get(phoneOrderId(number)),
   );
-  const withFate = (wanted: string) => fates.filter((fate) => fate === wanted).length;
-  const atRisk = withFate("atRisk");
-  const discarded = withFate("discarded");
+  const countOutcome = (wantedOutcome: string) => orderOutcomes.filter((outcome) => outcome === wantedOutcome).length;
+  const atRisk = countOutcome("atRisk");
+  const discarded = countOutcome("discarded");
   return {
-    given: fates.length,
-    saved: withFate("acknowledged"),
-    lost: withFate("lost"),
+    given: orderOutcomes.length,
+    saved: countOutcome("acknowledged"),
+    lost: countOutcome("lost"),
     ...(atRisk > 0 && { atRisk }),
     ...(discarded > 0 && { discarded }),
   };

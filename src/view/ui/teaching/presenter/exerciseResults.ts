@@ -35,23 +35,23 @@ function computedRuns(exercise: ClassExercise): readonly ExerciseMark[] {
     const values = exercise.outcomes[getSubmissionKey(press)];
     return values === undefined ? [] : [{ press, runs: 1, values }];
   });
-  const place = ({ press }: ExerciseMark) => press.action ?? exercise.placed.actions.length;
-  return runs.toSorted((one, other) => place(one) - place(other) || one.press.step - other.press.step);
+  const actionIndexOf = ({ press }: ExerciseMark) => press.action ?? exercise.placed.actions.length;
+  return runs.toSorted((a, b) => actionIndexOf(a) - actionIndexOf(b) || a.press.step - b.press.step);
 }
 
 export function groupExerciseResults(exercise: ClassExercise): readonly ExerciseMark[] {
   const marks = new Map<string, ExerciseMark>();
   for (const run of computedRuns(exercise)) {
     const key = `${run.press.action} ${run.values}`;
-    const known = marks.get(key);
-    marks.set(key, known === undefined ? run : { ...known, runs: known.runs + 1 });
+    const existing = marks.get(key);
+    marks.set(key, existing === undefined ? run : { ...existing, runs: existing.runs + 1 });
   }
   return [...marks.values()];
 }
 
-export function describeExerciseMark(placed: ScheduledExercise, { press, runs, values }: ExerciseMark): string {
-  const others = runs === 1 ? "" : `, and ${runs - 1} more with this outcome`;
-  return `${describePress(placed, press)}${others}. ${describeExerciseOutcome(placed, values)}`;
+export function describeExerciseMark(exercise: ScheduledExercise, { press, runs, values }: ExerciseMark): string {
+  const othersSuffix = runs === 1 ? "" : `, and ${runs - 1} more with this outcome`;
+  return `${describePress(exercise, press)}${othersSuffix}. ${describeExerciseOutcome(exercise, values)}`;
 }
 
 function valuesAt(runs: readonly ExerciseMark[], measure: number): readonly number[] {
@@ -59,8 +59,8 @@ function valuesAt(runs: readonly ExerciseMark[], measure: number): readonly numb
 }
 
 function formatRange(values: readonly number[]): string {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
-  return least === most ? String(least) : `${least} to ${most}`;
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return min === max ? String(min) : `${min} to ${max}`;
 }
 
 /** The summary covers every run, so it reports progress until they are all computed. */
@@ -69,19 +69,21 @@ export function summarizeExercise(exercise: ClassExercise): Pick<LectureView, "t
   const pending = listPendingSubmissions(exercise).length;
   if (pending > 0) return { title: "Simulating the actions…", more: `${plural(pending, "run")} to go.`, actions: [] };
   const [runs, phones] = [computedRuns(exercise), Object.keys(presses).length];
-  const ranges = placed.measures.map((_, at) => formatRange(valuesAt(runs, at)));
-  const charted = phones === 0 ? "sample runs" : `results from ${plural(phones, "phone")}`;
+  const ranges = placed.measures.map((_, index) => formatRange(valuesAt(runs, index)));
+  const sourceText = phones === 0 ? "sample runs" : `results from ${plural(phones, "phone")}`;
   return {
     title: describeTradeOff(exercise) ?? describeExerciseOutcome(placed, ranges),
-    more: `The chart shows ${charted}. The list averages each action over the same ${SAMPLES_PER_ACTION} start times.`,
+    more: `The chart shows ${sourceText}. The list averages each action over the same ${SAMPLES_PER_ACTION} start times.`,
     actions: listActionOutcomes(exercise),
   };
 }
 
 /** The totals cover the whole exercise, so even a safe setting shows the losses from before it was chosen. */
 function describeEarlierWrites({ measures }: ScheduledExercise): string {
-  const lost = measures.find(({ of }) => of === "lost");
-  return lost === undefined ? "" : `“${capitalize(lost.label)}” includes those acknowledged before you acted.`;
+  const lostMeasure = measures.find(({ of }) => of === "lost");
+  return lostMeasure === undefined
+    ? ""
+    : `“${capitalize(lostMeasure.label)}” includes those acknowledged before you acted.`;
 }
 
 /** Overrides the lecture's text while the current scene is an exercise. */
@@ -91,9 +93,9 @@ export function withExerciseText(state: ViewState, lecture: LectureView): Lectur
   const { room: classSession, notes } = lecture;
   if (exercise.isRevealed) {
     const { title, more, actions } = summarizeExercise(exercise);
-    const how = "To replay a run, click its mark, or use Tab and the arrow keys. Back reopens the exercise.";
+    const hint = "To replay a run, click its mark, or use Tab and the arrow keys. Back reopens the exercise.";
     const premise = describeEarlierWrites(exercise.placed);
-    return { ...lecture, premise, title, actions, more: state.notice?.text ?? more, notes: `${notes} ${how}`.trim() };
+    return { ...lecture, premise, title, actions, more: state.notice?.text ?? more, notes: `${notes} ${hint}`.trim() };
   }
   const actions = exercise.placed.actions.map(({ say }) => say);
   const more = state.notice?.text ?? "Choose one action, and when to take it.";
@@ -106,10 +108,10 @@ export function withExerciseText(state: ViewState, lecture: LectureView): Lectur
     next: "Reveal",
   };
   if (classSession === null || buildPhoneExercise(state) === null) {
-    const why = classSession === null ? "" : "Phones cannot simulate this run.";
-    return { ...waits, notes: `${why} ${notes}`.trim() };
+    const reason = classSession === null ? "" : "Phones cannot simulate this run.";
+    return { ...waits, notes: `${reason} ${notes}`.trim() };
   }
   const answered = Object.keys(exercise.presses).length;
-  const counted = { ...classSession, answered, here: Math.max(classSession.here, answered), isPlaying: true };
-  return { ...waits, room: counted };
+  const session = { ...classSession, answered, here: Math.max(classSession.here, answered), isPlaying: true };
+  return { ...waits, room: session };
 }

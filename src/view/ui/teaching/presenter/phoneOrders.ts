@@ -6,44 +6,50 @@ import type { RunProgress } from "../../../../model/protocol/session.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 /**
- * Removes and returns the orders in `waiting` (phone number to product) that their clients have capacity for. Discards
+ * Removes and returns the orders in `pendingOrders` (phone number to product) that their clients have capacity for. Discards
  * orders for unknown products, and orders from phones that have already ordered in this run.
  */
-export function takeDueOrders(waiting: Map<number, number>, frame: Frame, progress: RunProgress): readonly Command[] {
+export function takeDueOrders(
+  pendingOrders: Map<number, number>,
+  frame: Frame,
+  progress: RunProgress,
+): readonly Command[] {
   const { config, clients } = frame;
-  const taken = progress.inputs.commands.slice(0, progress.commands);
-  const ordered = findPhoneOrders(taken);
+  const executed = progress.inputs.commands.slice(0, progress.commands);
+  const submittedOrders = findPhoneOrders(executed);
   const open = new Map(clients.map((client) => [client.clientId, client.open]));
   // In a paused run, the clients' counts do not yet include commands issued at the current time.
-  for (const { at, command } of taken) {
+  for (const { at, command } of executed) {
     if (at < frame.virtualNow || (command.kind !== "write" && command.kind !== "search")) continue;
     open.set(command.client, (open.get(command.client) ?? 0) + 1);
   }
-  const due: Command[] = [];
-  for (const [number, product] of waiting) {
-    const shop = clientForPhone(number, config.workload);
-    const command = ordered.has(number) ? undefined : createOrderCommand(config, number, product);
-    const held = open.get(shop) ?? 0;
-    if (command !== undefined && held >= config.workload.maxOpen) continue;
-    waiting.delete(number);
+  const dueCommands: Command[] = [];
+  for (const [number, product] of pendingOrders) {
+    const clientId = clientForPhone(number, config.workload);
+    const command = submittedOrders.has(number) ? undefined : createOrderCommand(config, number, product);
+    const openCount = open.get(clientId) ?? 0;
+    if (command !== undefined && openCount >= config.workload.maxOpen) continue;
+    pendingOrders.delete(number);
     if (command === undefined) continue;
-    open.set(shop, held + 1);
-    due.push(command);
+    open.set(clientId, openCount + 1);
+    dueCommands.push(command);
   }
-  return due;
+  return dueCommands;
 }
 
 /** Submits the batch as a single undo step. A phone whose order is rejected sends it again. */
 export async function submitPhoneOrders(
   { session, store }: AppServices,
-  waiting: Map<number, number>,
+  pendingOrders: Map<number, number>,
   frame: Frame,
 ): Promise<void> {
   const progress = await session.ask("progress");
-  const outcomes = await Promise.all(takeDueOrders(waiting, frame, progress).map((order) => session.command(order)));
+  const outcomes = await Promise.all(
+    takeDueOrders(pendingOrders, frame, progress).map((order) => session.command(order)),
+  );
   const first = outcomes.find((outcome) => outcome.taken);
   if (first === undefined) return;
   const { inputs: before } = progress;
-  const given = { before, at: first.at, end: frame.travelled.end, name: "Orders from phones", rate: undefined };
-  store.getState().recordChange(given);
+  const undoStep = { before, at: first.at, end: frame.travelled.end, name: "Orders from phones", rate: undefined };
+  store.getState().recordChange(undoStep);
 }

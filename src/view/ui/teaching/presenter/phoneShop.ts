@@ -23,11 +23,11 @@ export const MANUAL_SHOP_KEY = "sent";
 function getSceneShop(lessonName: string | undefined, progress: LessonProgress): PhoneShop | undefined {
   const { lesson, step } = progress;
   if (hasAnswerableQuestion(progress) && step !== "coming" && step !== "over") return undefined;
-  const at = step === "coming" ? progress.sceneIndex - 1 : progress.sceneIndex;
-  const customers = lesson.scenes[at]?.customers;
+  const sceneIndex = step === "coming" ? progress.sceneIndex - 1 : progress.sceneIndex;
+  const customers = lesson.scenes[sceneIndex]?.customers;
   if (customers === undefined) return undefined;
   return {
-    key: `${lessonName} ${at}`,
+    key: `${lessonName} ${sceneIndex}`,
     search: phoneSearchFor(customers.search),
     takesOrders: customers.orders === true,
   };

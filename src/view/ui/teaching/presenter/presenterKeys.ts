@@ -43,7 +43,7 @@ export interface PresenterKeyOptions {
  * Moves the focus to the first empty field for raised hands, so that a typed digit gets there. Returns false if there
  * are no such fields.
  */
-function focusHands(): boolean {
+function focusHandCountField(): boolean {
   const fields = [...document.querySelectorAll<HTMLInputElement>("input[data-hands]")];
   const field = fields.find(({ value }) => value === "") ?? fields[0];
   field?.focus();
@@ -52,32 +52,33 @@ function focusHands(): boolean {
 }
 
 /** True when the focused element needs `key`. A clicked button does not, so that presentation remotes work. */
-function isKeyNeededByTarget(focused: Element | undefined, key: string, reachedByPointer: boolean): boolean {
-  if (focused === undefined) return false;
-  if (focused.closest(FIELD_SELECTOR) !== null) {
-    const isTyped = focused.matches("input[data-hands]");
+function isKeyNeededByTarget(focusedElement: Element | undefined, key: string, wasFocusedByPointer: boolean): boolean {
+  if (focusedElement === undefined) return false;
+  if (focusedElement.closest(FIELD_SELECTOR) !== null) {
+    const isTyped = focusedElement.matches("input[data-hands]");
     // A text field needs every letter and sign, however the focus got there. Escape closes the panel with the field.
-    if (focused.matches("input[type=text]:not([data-hands])")) return !key.startsWith("Page") && key !== "Escape";
-    if (focused.closest(".what-if-number, .diagram [role=slider]") !== null)
-      return !reachedByPointer && /^(Arrow|Home|End)/.test(key);
-    if (!isTyped && reachedByPointer && key !== "Enter") return false;
+    if (focusedElement.matches("input[type=text]:not([data-hands])"))
+      return !key.startsWith("Page") && key !== "Escape";
+    if (focusedElement.closest(".what-if-number, .diagram [role=slider]") !== null)
+      return !wasFocusedByPointer && /^(Arrow|Home|End)/.test(key);
+    if (!isTyped && wasFocusedByPointer && key !== "Enter") return false;
     // A field for a number needs neither Space nor Page Down, so these keys still control the lecture.
     return !(key.startsWith("Page") || (isTyped && (KEY_BINDINGS[key] === "black" || key === " ")));
   }
-  if (reachedByPointer) return false;
-  const isFigure = focused.closest("svg, .stage-figure, .exercise-field, [role=tablist]") !== null;
+  if (wasFocusedByPointer) return false;
+  const isFigure = focusedElement.closest("svg, .stage-figure, .exercise-field, [role=tablist]") !== null;
   return (
-    focused.closest(PRESSABLE_SELECTOR) !== null &&
+    focusedElement.closest(PRESSABLE_SELECTOR) !== null &&
     (key === "Enter" || key === " " || (isFigure && key.startsWith("Arrow")))
   );
 }
 
 /** Whether a key on the ordinary screen counts as a remote's button. The full stop does not, because it steps there. */
-function isRemoteKey({ target, defaultPrevented }: KeyboardEvent, key: string, reachedByPointer: boolean): boolean {
+function isRemoteKey({ target, defaultPrevented }: KeyboardEvent, key: string, wasFocusedByPointer: boolean): boolean {
   if (key.startsWith("Page")) return true;
-  if (defaultPrevented || isKeyHandledByTarget(target, key, reachedByPointer)) return false;
+  if (defaultPrevented || isKeyHandledByTarget(target, key, wasFocusedByPointer)) return false;
   const isNavigating =
-    !reachedByPointer && target instanceof Element && target.closest(".app-side, .app-time") !== null;
+    !wasFocusedByPointer && target instanceof Element && target.closest(".app-side, .app-time") !== null;
   return key === "b" || (key.startsWith("Arrow") && !isNavigating);
 }
 
@@ -88,9 +89,9 @@ function isOnStage(target: EventTarget | null): boolean {
 /** Returns a function that removes the listeners. */
 export function installPresenterKeys(options: PresenterKeyOptions): () => void {
   const { isBlack, onPress, hasSingleKeys = () => true, isRemoteOnly, onKey } = options;
-  let reachedByPointer = false;
+  let wasFocusedByPointer = false;
   const onPointer = () => {
-    reachedByPointer = true;
+    wasFocusedByPointer = true;
   };
   // The page also moves the focus to the stage by itself, for example when a dialog closes. That must not take keys
   // away from the lecture, so the stage keeps them only if the user entered it with Tab.
@@ -99,9 +100,9 @@ export function installPresenterKeys(options: PresenterKeyOptions): () => void {
   const onFocus = ({ target }: FocusEvent) => {
     if (isTabbing) hasTabbedToStage = isOnStage(target);
   };
-  const act = (event: KeyboardEvent): boolean => {
+  const handleKey = (event: KeyboardEvent): boolean => {
     const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-    const focused = event.target instanceof Element ? event.target : undefined;
+    const focusedElement = event.target instanceof Element ? event.target : undefined;
     if (/^\S$/.test(key) && !hasSingleKeys()) return false;
     const step = KEY_BINDINGS[key];
     // Presentation remotes send F5 to start. The browser would load the page again.
@@ -110,25 +111,25 @@ export function installPresenterKeys(options: PresenterKeyOptions): () => void {
       if (step !== undefined && !event.repeat) onPress(step);
       return step !== undefined || key !== "Escape" || onKey(key);
     }
-    if (focused?.closest(POPUP_SELECTOR) != null) return false;
-    if (isRemoteOnly?.() && !isRemoteKey(event, key, reachedByPointer)) return false;
+    if (focusedElement?.closest(POPUP_SELECTOR) != null) return false;
+    if (isRemoteOnly?.() && !isRemoteKey(event, key, wasFocusedByPointer)) return false;
     const isStrayFocus = isOnStage(event.target) && !hasTabbedToStage;
-    if (!isStrayFocus && isKeyNeededByTarget(focused, key, reachedByPointer)) return false;
+    if (!isStrayFocus && isKeyNeededByTarget(focusedElement, key, wasFocusedByPointer)) return false;
     if (event.repeat) return step !== undefined;
     if (step !== undefined) {
       // Some browsers press the focused button when Space is released.
-      if (key === " " && focused instanceof HTMLElement) focused.blur();
+      if (key === " " && focusedElement instanceof HTMLElement) focusedElement.blur();
       onPress(step);
       return true;
     }
     // The browser types the digit into the field that has just got the focus.
-    if (/^\d$/.test(key) && focusHands()) return false;
+    if (/^\d$/.test(key) && focusHandCountField()) return false;
     return onKey(key);
   };
   const onDown = (event: KeyboardEvent) => {
     isTabbing = event.key === "Tab";
-    if (isTabbing) reachedByPointer = false;
-    if (isTabbing || event.ctrlKey || event.metaKey || event.altKey || !act(event)) return;
+    if (isTabbing) wasFocusedByPointer = false;
+    if (isTabbing || event.ctrlKey || event.metaKey || event.altKey || !handleKey(event)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
   };

@@ -27,10 +27,10 @@ const MAX_RESUME_AGE_MS = 6 * 3_600_000;
 
 const count = z.array(z.nullable(z.number()));
 const natural = z.int().check(z.minimum(0));
-const answerPlace = z.nullable(natural);
+const answerIndexSchema = z.nullable(natural);
 const guess = z.union([z.number(), z.array(z.number())]);
 
-const place = z.object({
+const positionSchema = z.object({
   name: z.string(),
   seed: z.number(),
   /** The serialized lesson, or null if it has the scenes of the built-in lesson. */
@@ -42,7 +42,7 @@ const place = z.object({
 });
 
 /** An exercise is saved without its outcomes, which are recomputed. */
-const turn = z.object({
+const exerciseSchema = z.object({
   presses: z.record(z.string(), z.object({ action: z.nullable(natural), step: natural })),
   isRevealed: z.boolean(),
 });
@@ -51,7 +51,7 @@ const savedVotes = z.object({
   first: count,
   second: z.nullish(count),
   talkingSince: z.nullish(z.number()),
-  phones: z.optional(z.record(z.string(), z.tuple([answerPlace, answerPlace]))),
+  phones: z.optional(z.record(z.string(), z.tuple([answerIndexSchema, answerIndexSchema]))),
   isExplained: z.optional(z.boolean()),
 });
 
@@ -65,15 +65,15 @@ const savedLectureSchema = z.object({
   followedLecture: z.nullish(z.string()),
   choiceOrder: z.optional(z.literal(CHOICE_ORDER)),
   votes: z.record(z.string(), savedVotes),
-  turns: z.optional(z.record(z.string(), turn)),
-  place: z.nullable(place),
+  turns: z.optional(z.record(z.string(), exerciseSchema)),
+  place: z.nullable(positionSchema),
 });
 
 export type SavedLecture = z.infer<typeof savedLectureSchema>;
 
 /** Numbers of hands from JSON, which has `null` instead of undefined. */
-function read(hands: readonly (number | null)[]): VoteCounts {
-  return hands.map((some) => some ?? undefined);
+function toVoteCounts(counts: readonly (number | null)[]): VoteCounts {
+  return counts.map((entry) => entry ?? undefined);
 }
 
 function capturePosition(state: ViewState, realNow: number) {
@@ -102,7 +102,7 @@ function capturePosition(state: ViewState, realNow: number) {
 /** `realNow` is the wall-clock time in epoch milliseconds. */
 export function serializeLecture(state: ViewState, lecture: Lecture, realNow: number): string {
   const { began, timetableStart = null, votes } = lecture;
-  const turns = Object.fromEntries(
+  const exercises = Object.fromEntries(
     Object.entries(lecture.exercises ?? {}).map(([id, { presses, isRevealed }]) => [id, { presses, isRevealed }]),
   );
   const { followedLecture = null } = state;
@@ -113,7 +113,7 @@ export function serializeLecture(state: ViewState, lecture: Lecture, realNow: nu
     followedLecture,
     choiceOrder: CHOICE_ORDER,
     votes,
-    turns,
+    turns: exercises,
     place: capturePosition(state, realNow),
   });
 }
@@ -121,23 +121,23 @@ export function serializeLecture(state: ViewState, lecture: Lecture, realNow: nu
 function upgradeVotes(question: string, votes: SavedVotes): SavedVotes {
   const length = REVERSED_QUESTIONS.get(question);
   if (length === undefined) return votes;
-  const moveHands = (hands: SavedVotes["first"]) =>
-    Array.from({ length }, (_, at) => hands[upgradeChoice(question, at)] ?? null);
+  const reorderCounts = (counts: SavedVotes["first"]) =>
+    Array.from({ length }, (_, index) => counts[upgradeChoice(question, index)] ?? null);
   const moveVote = (vote: number | null) => (vote === null ? null : upgradeChoice(question, vote));
   const phones: SavedVotes["phones"] = {};
   for (const [tag, [first, second]] of Object.entries(votes.phones ?? {}))
     phones[tag] = [moveVote(first), moveVote(second)];
-  return { ...votes, first: moveHands(votes.first), second: votes.second && moveHands(votes.second), phones };
+  return { ...votes, first: reorderCounts(votes.first), second: votes.second && reorderCounts(votes.second), phones };
 }
 
-function upgradeChoiceOrder(saved: SavedLecture): SavedLecture {
-  if (saved.choiceOrder === CHOICE_ORDER) return saved;
-  const { votes, place } = saved;
+function upgradeChoiceOrder(lecture: SavedLecture): SavedLecture {
+  if (lecture.choiceOrder === CHOICE_ORDER) return lecture;
+  const { votes, place } = lecture;
   return {
-    ...saved,
+    ...lecture,
     choiceOrder: CHOICE_ORDER,
     votes: Object.fromEntries(
-      Object.entries(votes).map(([question, cast]) => [question, upgradeVotes(question, cast)]),
+      Object.entries(votes).map(([question, questionVotes]) => [question, upgradeVotes(question, questionVotes)]),
     ),
     place: place && { ...place, guesses: upgradeGuesses(place.name, place.guesses) },
   };
@@ -157,17 +157,17 @@ export function parseSavedLecture(text: string | undefined, realNow: number): Sa
 
 /** Returns the hand counts and phone votes by question. */
 export function restoreVotes({ votes }: SavedLecture): Readonly<Record<string, Votes>> {
-  const all = Object.entries(votes).map(([question, { first, second, talkingSince, phones, isExplained }]) => [
+  const entries = Object.entries(votes).map(([question, { first, second, talkingSince, phones, isExplained }]) => [
     question,
     {
-      first: read(first),
-      second: second == null ? undefined : read(second),
+      first: toVoteCounts(first),
+      second: second == null ? undefined : toVoteCounts(second),
       talkingSince: talkingSince ?? undefined,
       phones,
       isExplained,
     },
   ]);
-  return Object.fromEntries(all);
+  return Object.fromEntries(entries);
 }
 
 /** Before model version 8, only the introduction had a timetable. */
@@ -177,7 +177,7 @@ export function getSavedLectureName({ followedLecture, course: timetableStart }:
 
 /** Returns the exercises by id. */
 export function restoreExercises({ turns = {} }: SavedLecture): Lecture["exercises"] {
-  return Object.fromEntries(Object.entries(turns).map(([id, taken]) => [id, { ...taken, outcomes: {} }]));
+  return Object.fromEntries(Object.entries(turns).map(([id, exercise]) => [id, { ...exercise, outcomes: {} }]));
 }
 
 /** The lesson of a saved lecture, or the reason why it cannot be opened. */
@@ -194,8 +194,8 @@ export function restoreLectureLesson({
 
 /** Returns the id of the lecture that was open before a reload, or else the id in the URL. */
 export function getRequestedLectureId(): LectureId | undefined {
-  const asked = getHistoryLectureId() ?? new URLSearchParams(location.search).get("present") ?? "";
-  return isLectureId(asked) ? asked : undefined;
+  const lectureId = getHistoryLectureId() ?? new URLSearchParams(location.search).get("present") ?? "";
+  return isLectureId(lectureId) ? lectureId : undefined;
 }
 
 /** The saved state of the lecture for which this page was opened; undefined when there is none. */

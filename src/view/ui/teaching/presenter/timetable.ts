@@ -76,7 +76,7 @@ export function getLectureTiming(
     };
   }
   const { lessons, current } = timetable;
-  const chapters = lessons
+  const scheduledLessons = lessons
     .filter(({ startMinute }) => startMinute >= timetableStart.minute)
     .map((lesson) => ({
       say: String(lesson.number ?? ""),
@@ -87,6 +87,6 @@ export function getLectureTiming(
     current.startMinute - timetableStart.minute + endOfScene(progress, current.endMinute - current.startMinute);
   return {
     began: timetableStart.began,
-    plan: { scene, whole: Math.max(...chapters.map(({ until }) => until)), chapters },
+    plan: { scene, whole: Math.max(...scheduledLessons.map(({ until }) => until)), chapters: scheduledLessons },
   };
 }

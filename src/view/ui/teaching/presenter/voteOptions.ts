@@ -35,13 +35,13 @@ const ROUND_WIDTH_DIGITS = new Set(["1", "2", "5", "25"]);
 const FRACTIONAL_MEASURES: ReadonlySet<Measure["of"]> = new Set(["writeTime", "lag", "lagAtEnd", "indexReadyAfter"]);
 
 /** Width of the ranges on a scale. It depends only on the scale, so that it gives no hint at the answer. */
-function chooseBucketWidth(span: number, isWhole: boolean): number {
+function chooseBucketWidth(span: number, isInteger: boolean): number {
   const widths = BUCKET_COUNTS.map((bands) => Number((span / bands).toPrecision(6))).filter(
-    (width) => !isWhole || Number.isInteger(width),
+    (width) => !isInteger || Number.isInteger(width),
   );
   const digitsOf = (width: number) => String(width).replace(".", "");
-  const easy = widths.find((width) => ROUND_WIDTH_DIGITS.has(digitsOf(width).replace(/^0+|0+$/g, "")));
-  return easy ?? widths[0] ?? Math.ceil(span / 4);
+  const roundWidth = widths.find((width) => ROUND_WIDTH_DIGITS.has(digitsOf(width).replace(/^0+|0+$/g, "")));
+  return roundWidth ?? widths[0] ?? Math.ceil(span / 4);
 }
 
 function buildRangeOptions({
@@ -50,20 +50,20 @@ function buildRangeOptions({
   measure,
   tempting,
 }: QuestionOf<"number">): readonly VoteOption[] {
-  const isWhole = !FRACTIONAL_MEASURES.has(measure.of);
-  const width = chooseBucketWidth(high - low, isWhole);
+  const isInteger = !FRACTIONAL_MEASURES.has(measure.of);
+  const width = chooseBucketWidth(high - low, isInteger);
   const bands = Math.max(2, Math.ceil((high - low) / width));
-  const edge = (at: number) => Number((low + at * width).toPrecision(6));
-  return Array.from({ length: bands }, (_, at) => {
-    const [from, to] = [edge(at), edge(at + 1)];
-    const isLast = at === bands - 1;
-    const most = isWhole ? to - 1 : to;
-    const between = most === from ? `${from} ${unit}` : `${from} to ${most} ${unit}`;
-    const say = at === 0 ? `under ${to} ${unit}` : isLast ? `${from} ${unit} or more` : between;
+  const edge = (index: number) => Number((low + index * width).toPrecision(6));
+  return Array.from({ length: bands }, (_, index) => {
+    const [from, to] = [edge(index), edge(index + 1)];
+    const isLast = index === bands - 1;
+    const upperBound = isInteger ? to - 1 : to;
+    const rangeText = upperBound === from ? `${from} ${unit}` : `${from} to ${upperBound} ${unit}`;
+    const say = index === 0 ? `under ${to} ${unit}` : isLast ? `${from} ${unit} or more` : rangeText;
     // The first and the last range are open, because the answer of a run may be outside the scale.
-    const holds = ({ value }: SceneAnswer) => (at === 0 || value >= from) && (isLast || value < to);
+    const contains = ({ value }: SceneAnswer) => (index === 0 || value >= from) && (isLast || value < to);
     const guess = tempting >= from && (isLast || tempting < to) ? tempting : (from + to) / 2;
-    return { digit: at + 1, say, curve: "", guess, isRight: holds };
+    return { digit: index + 1, say, curve: "", guess, isRight: contains };
   });
 }
 
@@ -78,10 +78,10 @@ function findAcknowledgedCount(
 ): number | undefined {
   if (measure.of !== "kept") return undefined;
   const index = provided.findIndex(
-    ({ measure: other }) =>
-      other.of === "saved" &&
-      other.clients === undefined &&
-      deepEqual([other.from, other.to], [measure.from, measure.to]),
+    ({ measure: otherMeasure }) =>
+      otherMeasure.of === "saved" &&
+      otherMeasure.clients === undefined &&
+      deepEqual([otherMeasure.from, otherMeasure.to], [measure.from, measure.to]),
   );
   return answer?.provided[index];
 }
@@ -90,16 +90,16 @@ function findAcknowledgedCount(
 function buildCountOptions(question: QuestionOf<"number">, answer: SceneAnswer | undefined): readonly VoteOption[] {
   const { unit, tempting } = question;
   const { high } = question.scale;
-  const isTotal = findAcknowledgedCount(question, answer) === high;
-  const starts = [...new Set([0, 1, Math.ceil(high / 2), high])];
-  return starts.map((from, at) => {
-    const to = (starts[at + 1] ?? Number.POSITIVE_INFINITY) - 1;
+  const isMaxAllWrites = findAcknowledgedCount(question, answer) === high;
+  const lowerBounds = [...new Set([0, 1, Math.ceil(high / 2), high])];
+  return lowerBounds.map((from, index) => {
+    const to = (lowerBounds[index + 1] ?? Number.POSITIVE_INFINITY) - 1;
     const contains = (value: number): boolean => value >= from && value < to + 1;
-    const top = isTotal ? "all of them" : `${high} or more`;
-    const between = from === to ? String(from) : `${from} to ${to} ${unit}`;
+    const top = isMaxAllWrites ? "all of them" : `${high} or more`;
+    const rangeText = from === to ? String(from) : `${from} to ${to} ${unit}`;
     return {
-      digit: at + 1,
-      say: from === 0 ? "none" : from === high ? top : between,
+      digit: index + 1,
+      say: from === 0 ? "none" : from === high ? top : rangeText,
       curve: "",
       guess: contains(tempting) ? tempting : (from + Math.min(to, high)) / 2,
       isRight: ({ value }) => contains(value),
@@ -119,23 +119,24 @@ const MAX_CURVE_OPTIONS = 4;
 
 /** The description of a curve for screen readers. */
 function describeCurve(values: readonly number[], unit: string): string {
-  const [most, last] = [Math.max(...values), values.at(-1) ?? 0].map((value) => Number(value.toFixed(1)));
-  return `up to ${most} ${unit}, ${last} ${unit} at the end`;
+  const [peak, last] = [Math.max(...values), values.at(-1) ?? 0].map((value) => Number(value.toFixed(1)));
+  return `up to ${peak} ${unit}, ${last} ${unit} at the end`;
 }
 
 /** The curve that most users draw, and others. The right answer is the one that is closest to the curve of the run. */
 function buildCurveOptions(question: QuestionOf<"draw">): readonly VoteOption[] {
   const { tempting, highest, near } = question;
-  const others = SHAPES.map((shape) => shape.map((part) => part * highest)).filter(
+  const otherCurves = SHAPES.map((shape) => shape.map((part) => part * highest)).filter(
     (shape) => meanCurveDistance(shape, tempting) > near,
   );
-  const all = [tempting, ...others].slice(0, MAX_CURVE_OPTIONS);
-  return all.map((values, at) => ({
-    digit: at + 1,
+  const curves = [tempting, ...otherCurves].slice(0, MAX_CURVE_OPTIONS);
+  return curves.map((values, index) => ({
+    digit: index + 1,
     say: describeCurve(values, curveUnit(question)),
     curve: curvePath(values, highest),
     guess: values,
-    isRight: ({ curve }) => all.every((other) => meanCurveDistance(values, curve) <= meanCurveDistance(other, curve)),
+    isRight: ({ curve }) =>
+      curves.every((candidate) => meanCurveDistance(values, curve) <= meanCurveDistance(candidate, curve)),
   }));
 }
 
@@ -145,7 +146,7 @@ export function buildVoteOptions(
   replicas: readonly { readonly replicaId: ReplicaId }[],
   answer?: SceneAnswer,
 ): readonly VoteOption[] {
-  const named = (digit: number, say: string, guess: number): VoteOption => ({
+  const createOption = (digit: number, say: string, guess: number): VoteOption => ({
     digit,
     say,
     curve: "",
@@ -154,9 +155,9 @@ export function buildVoteOptions(
   });
   switch (question.kind) {
     case "choose":
-      return question.choices.map((_, at) => named(at + 1, formatGuess(question, at), at));
+      return question.choices.map((_, index) => createOption(index + 1, formatGuess(question, index), index));
     case "pick":
-      return [...replicas.map(({ replicaId: id }) => named(id, nameOf(id), id)), named(0, "nobody", 0)];
+      return [...replicas.map(({ replicaId: id }) => createOption(id, nameOf(id), id)), createOption(0, "nobody", 0)];
     case "number":
       return asksForExactCount(question) ? buildCountOptions(question, answer) : buildRangeOptions(question);
     case "draw":

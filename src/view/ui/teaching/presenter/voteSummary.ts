@@ -17,69 +17,74 @@ import type { ClassSessionView } from "./windowChannel.ts";
 type Verdicts = readonly { readonly isRight: boolean }[];
 
 function countCorrect(count: VoteCounts | undefined, answers: Verdicts): number {
-  return answers.reduce((sum, { isRight }, at) => sum + (isRight ? (count?.[at] ?? 0) : 0), 0);
+  return answers.reduce((sum, { isRight }, index) => sum + (isRight ? (count?.[index] ?? 0) : 0), 0);
 }
 
 function formatCorrectShare(count: VoteCounts | undefined, answers: Verdicts): string {
-  const all = sumVotes(count) ?? 0;
-  return all === 0 ? "" : `${countCorrect(count, answers)} of ${all}`;
+  const total = sumVotes(count) ?? 0;
+  return total === 0 ? "" : `${countCorrect(count, answers)} of ${total}`;
 }
 
 /** Returns a matrix of phones by first and second answer. Empty if no phone has voted twice. */
 function countAnswerChanges({ second, phones = {} }: Votes, answers: number): number[][] {
-  const twice = Object.values(phones).filter((places) => !places.includes(null));
-  if (second === undefined || twice.length === 0) return [];
-  const places = Array.from({ length: answers }, (_, at) => at);
-  return places.map((from) => places.map((to) => twice.filter(([one, two]) => one === from && two === to).length));
+  const repeatVoters = Object.values(phones).filter((choices) => !choices.includes(null));
+  if (second === undefined || repeatVoters.length === 0) return [];
+  const indexes = Array.from({ length: answers }, (_, index) => index);
+  return indexes.map((from) =>
+    indexes.map((to) => repeatVoters.filter(([first, secondChoice]) => first === from && secondChoice === to).length),
+  );
 }
 
 /** Says how many phones moved to and from the right answer. Raised hands cannot show who changed. */
 function describeDiscussionEffect(votes: Votes, answers: Verdicts): string {
   const moves = countAnswerChanges(votes, answers.length);
   if (moves.length === 0) return "";
-  const wrong = answers.map(({ isRight }) => ({ isRight: !isRight }));
-  const between = (from: Verdicts, to: Verdicts) =>
+  const invertedAnswers = answers.map(({ isRight }) => ({ isRight: !isRight }));
+  const countChanges = (from: Verdicts, to: Verdicts) =>
     countCorrect(
       moves.map((row) => countCorrect(row, to)),
       from,
     );
-  return ` ${between(wrong, answers)} switched to the right answer, and ${between(answers, wrong)} switched away.`;
+  return ` ${countChanges(invertedAnswers, answers)} switched to the right answer, and ${countChanges(answers, invertedAnswers)} switched away.`;
 }
 
 /** Says how many students were right. Empty if no votes were counted. */
 export function summarizeVotes(votes: Votes, answers: Verdicts): string {
   const { first, second } = tallyVotes(votes);
-  const [before, after] = [formatCorrectShare(first, answers), formatCorrectShare(second, answers)];
-  if (before === "" || after === "") return before === after ? "" : `${before}${after} got it right.`;
-  return `${before} got it right at first, and ${after} after discussion.${describeDiscussionEffect(votes, answers)}`;
+  const [firstShare, secondShare] = [formatCorrectShare(first, answers), formatCorrectShare(second, answers)];
+  if (firstShare === "" || secondShare === "")
+    return firstShare === secondShare ? "" : `${firstShare}${secondShare} got it right.`;
+  return `${firstShare} got it right at first, and ${secondShare} after discussion.${describeDiscussionEffect(votes, answers)}`;
 }
 
 /** The status line below an open question. Phones are counted separately. */
 export function describeHandCount({ first, second }: Votes, hasPhones: boolean): string {
   if (second !== undefined && sumVotes(second) === undefined) return "Discuss it with a neighbour, then vote again.";
-  const all = sumVotes(second ?? first);
-  return all === undefined ? "" : `${all} ${all === 1 ? "hand" : "hands"} counted${hasPhones ? " too" : ""}.`;
+  const total = sumVotes(second ?? first);
+  return total === undefined ? "" : `${total} ${total === 1 ? "hand" : "hands"} counted${hasPhones ? " too" : ""}.`;
 }
 
 /**
  * Peer discussion helps most when the class is split. If few are right they convince nobody, and if most are there is
  * nobody to convince.
  */
-function suggestNextStep(rightShare: number, isSecond: boolean): string {
-  if (rightShare > 2 / 3) return "Reveal.";
-  if (isSecond) return "Reveal and explain.";
-  return rightShare < 1 / 3 ? "Explain once more, then vote again (V)." : "Let them discuss it, then vote again (V).";
+function suggestNextStep(correctFraction: number, isSecondVote: boolean): string {
+  if (correctFraction > 2 / 3) return "Reveal.";
+  if (isSecondVote) return "Reveal and explain.";
+  return correctFraction < 1 / 3
+    ? "Explain once more, then vote again (V)."
+    : "Let them discuss it, then vote again (V).";
 }
 
 /** Returns an empty string until votes have been counted. */
 export function adviseLecturer(state: ViewState, progress: LessonProgress): string {
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   const { first, second } = tallyVotes(selectVotes(state));
-  const all = sumVotes(second ?? first) ?? 0;
-  if (question === undefined || truth === undefined || all === 0) return "";
+  const total = sumVotes(second ?? first) ?? 0;
+  if (question === undefined || truth === undefined || total === 0) return "";
   const answers = buildVoteOptions(question, state.replicas).map(({ isRight }) => ({ isRight: isRight(truth) }));
   const right = countCorrect(second ?? first, answers);
-  return `${right} of ${all} ${right === 1 ? "is" : "are"} right. ${suggestNextStep(right / all, second !== undefined)}`;
+  return `${right} of ${total} ${right === 1 ? "is" : "are"} right. ${suggestNextStep(right / total, second !== undefined)}`;
 }
 
 const CONNECTION_MESSAGES: Readonly<Record<ClassSessionState["connection"], string>> = {
@@ -88,20 +93,20 @@ const CONNECTION_MESSAGES: Readonly<Record<ClassSessionState["connection"], stri
   refused: "The class server has restarted. Open the new lecturer’s URL that it printed, then return here.",
 };
 
-/** `revealed` is the number of answer options after the reveal, and 0 before it. */
-export function buildClassSessionView(state: ViewState, votes: Votes, revealed: number): ClassSessionView | null {
+/** `revealedCount` is the number of answer options after the reveal, and 0 before it. */
+export function buildClassSessionView(state: ViewState, votes: Votes, revealedCount: number): ClassSessionView | null {
   const classSession = state.lecture?.classSession;
   if (classSession === undefined) return null;
   const { connection, addresses, isDoorOpen, showsCode } = classSession;
   const [address = ""] = addresses;
   const vote = votes.second === undefined ? 0 : 1;
-  const answered = Object.values(votes.phones ?? {}).filter((places) => places[vote] !== null).length;
+  const answered = Object.values(votes.phones ?? {}).filter((choices) => choices[vote] !== null).length;
   const trouble =
     CONNECTION_MESSAGES[connection] ||
     (address === "" ? "This computer is not on a network that phones can reach." : "");
   // A phone that voted and then went to sleep still counts towards the total.
-  const here = revealed === 0 ? Math.max(classSession.here, answered) : classSession.here;
-  const moves = countAnswerChanges(votes, revealed);
+  const here = revealedCount === 0 ? Math.max(classSession.here, answered) : classSession.here;
+  const moves = countAnswerChanges(votes, revealedCount);
   return {
     address,
     here,

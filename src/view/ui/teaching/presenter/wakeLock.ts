@@ -2,16 +2,16 @@
 
 /** Asks the browser to keep the screen on, until the returned function is called. */
 export function keepScreenOn(): () => void {
-  const ended = new AbortController();
-  const { signal } = ended;
-  const ask = async () => {
+  const lifetime = new AbortController();
+  const { signal } = lifetime;
+  const requestLock = async () => {
     // Only secure pages have wake locks. A browser refuses one to save power, and the lecture continues without it.
     const lock = document.hidden ? undefined : await navigator.wakeLock?.request("screen").catch(() => undefined);
     if (signal.aborted) await lock?.release();
     else signal.addEventListener("abort", () => void lock?.release());
   };
   // A browser ends the lock whenever the page is hidden.
-  document.addEventListener("visibilitychange", () => void ask(), { signal });
-  void ask();
-  return () => ended.abort();
+  document.addEventListener("visibilitychange", () => void requestLock(), { signal });
+  void requestLock();
+  return () => lifetime.abort();
 }

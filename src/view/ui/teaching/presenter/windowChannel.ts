@@ -128,12 +128,12 @@ export interface WindowChannel<Outgoing> {
 
 function openChannel<Incoming, Outgoing>(
   id: LectureId,
-  heard: z.ZodMiniType<Incoming>,
+  schema: z.ZodMiniType<Incoming>,
   onHeard: (message: Incoming) => void,
 ): WindowChannel<Outgoing> {
   const channel = new BroadcastChannel(`replicascope-lecture-${id}`);
   channel.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
-    const checked = heard.safeParse(data);
+    const checked = schema.safeParse(data);
     if (checked.success) onHeard(checked.data);
   });
   return { say: (message) => channel.postMessage(message), close: () => channel.close() };

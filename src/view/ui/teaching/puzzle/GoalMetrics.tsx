@@ -34,21 +34,21 @@ interface GoalProps {
 
 /** Keeps the previous values while a new outcome is being computed. */
 export function GoalMetrics({ puzzle, outcome }: GoalProps) {
-  const fresh = useView(({ virtualNow }) => outcome && getGoalReadingAt(outcome, virtualNow));
-  const [last, setLast] = useState(fresh);
-  if (outcome !== undefined && fresh !== last) setLast(fresh);
+  const currentReading = useView(({ virtualNow }) => outcome && getGoalReadingAt(outcome, virtualNow));
+  const [last, setLast] = useState(currentReading);
+  if (outcome !== undefined && currentReading !== last) setLast(currentReading);
   const isPast = useView(({ virtualNow }) => last !== undefined && last.at <= virtualNow);
   const reading = isPast ? last : undefined;
-  const isOver = reading?.at === puzzle.until;
+  const hasEnded = reading?.at === puzzle.until;
   return (
     <ul
       className="puzzle-goal rows gap-1"
       aria-label="Goal"
       data-count={puzzle.goal.length}
-      data-solved={isOver && outcome?.isSolved ? "" : undefined}
+      data-solved={hasEnded && outcome?.isSolved ? "" : undefined}
     >
-      {puzzle.goal.map((requirement, place) => (
-        <GoalRow key={place} figure={formatGoalMetric(puzzle, requirement, reading?.values[place])} isOver={isOver} />
+      {puzzle.goal.map((requirement, index) => (
+        <GoalRow key={index} figure={formatGoalMetric(puzzle, requirement, reading?.values[index])} isOver={hasEnded} />
       ))}
     </ul>
   );

@@ -24,22 +24,23 @@ export function MoveList({ scenario, moves, isOver }: MovesProps) {
   const services = useServices();
   const isPresenting = useView((state) => state.isPresenting);
   const hint = isOverloadPuzzle(scenario.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
-  const how = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
+  const moveHint = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
   const { puzzle } = scenario;
-  const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, place) => place + 1);
+  const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, index) => index + 1);
   if (numbers.length === 0) return null;
   return (
     <ol className="puzzle-moves rows gap-1" aria-label="Moves">
       {numbers.map((number) => {
         const move = moves[number - 1];
-        const free = number === moves.length + 1 && !isPresenting ? how : `Move ${number} of ${puzzle.moves}`;
+        const emptySlotText =
+          number === moves.length + 1 && !isPresenting ? moveHint : `Move ${number} of ${puzzle.moves}`;
         return (
           <li key={number} className="puzzle-move row target" data-made={move && ""}>
             <span className="puzzle-number rows centre fixed bold" aria-hidden="true">
               {number}
             </span>
             <span className={move === undefined ? "grow quiet" : "grow strong ink"}>
-              {move === undefined ? free : describePuzzleMove(move, puzzle, services.store.getState())}
+              {move === undefined ? emptySlotText : describePuzzleMove(move, puzzle, services.store.getState())}
             </span>
             {number === moves.length ? (
               <IconButton

@@ -26,9 +26,9 @@ export interface PuzzleAttempt {
  * True if the run's commands may have changed. A cross-shard search is checked separately, because it adds no undo
  * step.
  */
-function mayDiffer(now: ViewState, before: ViewState): boolean {
-  const isOther = now.runId !== before.runId || now.travelled.branch !== before.travelled.branch;
-  return isOther || now.undoRuns !== before.undoRuns || now.search.sent?.at !== before.search.sent?.at;
+function mayDiffer(now: ViewState, previous: ViewState): boolean {
+  const isOtherRun = now.runId !== previous.runId || now.travelled.branch !== previous.travelled.branch;
+  return isOtherRun || now.undoRuns !== previous.undoRuns || now.search.sent?.at !== previous.search.sent?.at;
 }
 
 /**
@@ -41,50 +41,50 @@ export function watchPuzzleAttempts(
   onAttempt: (attempt: PuzzleAttempt) => void,
 ): () => void {
   const { session, store } = services;
-  let judged: { readonly digest: string; readonly judging: AbortController } | undefined;
-  let isOver = false;
-  const isOpen = () => !isOver && store.getState().scenario?.puzzle === puzzle;
-  const look = async () => {
+  let judgement: { readonly digest: string; readonly judging: AbortController } | undefined;
+  let isCancelled = false;
+  const isOpen = () => !isCancelled && store.getState().scenario?.puzzle === puzzle;
+  const judgeIfChanged = async () => {
     if (!isOpen()) return;
     // Set the limit every time, because a newly opened run has none, even after undo.
     const [, { inputs }] = await Promise.all([session.hold(puzzle.until), session.inputs()]);
     const digest = inputsDigest(inputs);
-    if (!isOpen() || digest === judged?.digest) return;
-    judged?.judging.abort();
-    judged = { digest, judging: new AbortController() };
-    const { signal } = judged.judging;
+    if (!isOpen() || digest === judgement?.digest) return;
+    judgement?.judging.abort();
+    judgement = { digest, judging: new AbortController() };
+    const { signal } = judgement.judging;
     const moves = movesIn(inputs);
     onAttempt({ moves });
-    const found = await services.judgePuzzle(inputs, puzzle, signal).then(
+    const result = await services.judgePuzzle(inputs, puzzle, signal).then(
       (outcome) => ({ outcome }),
       (error: unknown) => ({ failure: errorMessage(error) }),
     );
     if (signal.aborted) return;
     // Forget a failed computation, so that the next attempt retries it.
-    if ("failure" in found) judged = undefined;
-    onAttempt({ moves, ...found });
+    if ("failure" in result) judgement = undefined;
+    onAttempt({ moves, ...result });
   };
-  void notifyOnError(services, look);
-  const stop = store.subscribe((now, before) => {
-    if (mayDiffer(now, before)) void notifyOnError(services, look);
+  void notifyOnError(services, judgeIfChanged);
+  const stop = store.subscribe((now, previous) => {
+    if (mayDiffer(now, previous)) void notifyOnError(services, judgeIfChanged);
     // Release the limit, which may have been set on a run that opened just as the user left the puzzle.
-    if (now.scenario?.puzzle === undefined && before.scenario?.puzzle !== undefined) void session.hold(undefined);
+    if (now.scenario?.puzzle === undefined && previous.scenario?.puzzle !== undefined) void session.hold(undefined);
   });
   return () => {
-    isOver = true;
+    isCancelled = true;
     stop();
-    judged?.judging.abort();
+    judgement?.judging.abort();
   };
 }
 
-/** Removes the move at index `place` and all later moves, and rewinds to the time of that move. */
-export async function takeBackMove(services: AppServices, scenario: LoadedPuzzle, place: number): Promise<void> {
+/** Removes the move at index `moveIndex` and all later moves, and rewinds to the time of that move. */
+export async function takeBackMove(services: AppServices, scenario: LoadedPuzzle, moveIndex: number): Promise<void> {
   await notifyOnError(services, async () => {
     const { inputs } = await services.session.inputs();
-    const move = movesIn(inputs)[place];
+    const move = movesIn(inputs)[moveIndex];
     if (move === undefined) return;
     await startLesson(services, scenario, {
-      inputs: withoutMoves(inputs, movesIn(inputs).slice(place)),
+      inputs: withoutMoves(inputs, movesIn(inputs).slice(moveIndex)),
       at: move[0].at,
     });
   });

@@ -34,12 +34,13 @@ function explainNoSplitBrain({ health: { leaders }, first }: FinalState): string
   if (leaders.length > 1)
     return `${formatReplicaNames(leaders)} are acting as leaders, but have not overlapped for long enough.`;
   if (leaders.length === 0) return "There is no leader now.";
-  const who = formatReplicaNames(leaders);
-  if (first === undefined || leaders[0]?.replicaId === first.replicaId) return `${who} is still the only leader.`;
-  const before = nameOf(first.replicaId);
+  const leaderNames = formatReplicaNames(leaders);
+  if (first === undefined || leaders[0]?.replicaId === first.replicaId)
+    return `${leaderNames} is still the only leader.`;
+  const formerName = nameOf(first.replicaId);
   return first.alive
-    ? `${who} took over, but ${before} stepped down, so there is only one leader.`
-    : `${who} took over, but ${before} is down. A dead replica does not count as a leader.`;
+    ? `${leaderNames} took over, but ${formerName} stepped down, so there is only one leader.`
+    : `${leaderNames} took over, but ${formerName} is down. A dead replica does not count as a leader.`;
 }
 
 function explainStillAvailable({ health }: FinalState): string {
@@ -56,21 +57,21 @@ function explainNoLoss({ health, first }: FinalState): string {
   if (keepsWritesOnFailover(config))
     return `Each write waits for ${plural(replicasToAcknowledge(config), "replica")}, which is a majority.`;
   if (first === undefined) return "";
-  const who = nameOf(first.replicaId);
-  if (!first.alive) return `${who} is down, so it cannot acknowledge writes.`;
+  const name = nameOf(first.replicaId);
+  if (!first.alive) return `${name} is down, so it cannot acknowledge writes.`;
   return isReachableByClient(health, first)
     ? ""
-    : `${who} is isolated from the clients, so it has no writes to acknowledge.`;
+    : `${name} is isolated from the clients, so it has no writes to acknowledge.`;
 }
 
-function explainTooFewLosses(ending: FinalState): string {
-  if (ending.reading > 0) return "Some acknowledged writes were lost, but not enough.";
-  const [leader] = ending.health.leaders;
-  const holds =
+function explainTooFewLosses(finalState: FinalState): string {
+  if (finalState.reading > 0) return "Some acknowledged writes were lost, but not enough.";
+  const [leader] = finalState.health.leaders;
+  const holderText =
     leader === undefined
       ? "Nothing was lost."
       : `${nameOf(leader.replicaId)} is leader and has every acknowledged write.`;
-  return `${holds} ${explainNoLoss(ending)}`.trim();
+  return `${holderText} ${explainNoLoss(finalState)}`.trim();
 }
 
 function explainTooManyLosses({ health: { leaders }, reading }: FinalState): string | undefined {
@@ -91,7 +92,7 @@ function explainLowGoodput({ health: { config }, reading }: FinalState): string 
 }
 
 /** Explanations for a leader-based cluster, by metric and by whether it was too low or too high. */
-const CAUSES: ReadonlyMap<string, (ending: FinalState) => string | undefined> = new Map([
+const CAUSES: ReadonlyMap<string, (finalState: FinalState) => string | undefined> = new Map([
   ["twoLeadersSeconds low", explainNoSplitBrain],
   ["unavailableSeconds low", explainStillAvailable],
   ["load.goodput low", explainLowGoodput],
@@ -100,42 +101,42 @@ const CAUSES: ReadonlyMap<string, (ending: FinalState) => string | undefined> = 
   ["reads.unanswered high", () => "Some searches timed out before any replica answered."],
 ]);
 
-function explainSearch(wanted: string, { searches }: ViewState): string | undefined {
+function explainSearch(replicaName: string, { searches }: ViewState): string | undefined {
   const search = searches.at(-1);
   if (search === undefined) return undefined;
   if (search.answeredBy === undefined) return "The search got no response.";
   const server = nameOf(search.answeredBy);
-  if (server !== wanted) return `${server} answered the search instead of ${wanted}.`;
+  if (server !== replicaName) return `${server} answered the search instead of ${replicaName}.`;
   return search.missing.length > 0 ? undefined : `${server} answered the search before the write was acknowledged.`;
 }
 
 /** Returns undefined if there is no more specific explanation than the run's story. */
 function explainRequirement(
-  missed: Requirement,
-  reading: number,
+  requirement: Requirement,
+  value: number,
   { from }: Puzzle,
   state: ViewState,
 ): string | undefined {
   const { sharded, verdicts, config, replicas, lanes } = state;
-  if ("verdict" in missed) return verdicts.find(({ name }) => name === missed.verdict)?.message || undefined;
-  const [, wanted] = /(r\d+)\.ownWritesFound$/.exec(missed.figure) ?? [];
-  if (wanted !== undefined) return explainSearch(wanted, state);
+  if ("verdict" in requirement) return verdicts.find(({ name }) => name === requirement.verdict)?.message || undefined;
+  const [, replicaName] = /(r\d+)\.ownWritesFound$/.exec(requirement.figure) ?? [];
+  if (replicaName !== undefined) return explainSearch(replicaName, state);
   if (config === undefined || !electsLeader(config.cluster)) return undefined;
   const { cluster } = config;
-  const miss = `${missed.figure} ${reading < (missed.least ?? reading) ? "low" : "high"}`;
+  const miss = `${requirement.figure} ${value < (requirement.least ?? value) ? "low" : "high"}`;
   if (sharded === undefined) {
-    const led = lanes.leaderships.findLast((leadership) => leadership.from < from);
-    const first = replicas.find(({ replicaId }) => replicaId === led?.replicaId);
-    return CAUSES.get(miss)?.({ health: assessClusterHealth(state, cluster), first, reading });
+    const lastLeadership = lanes.leaderships.findLast((leadership) => leadership.from < from);
+    const first = replicas.find(({ replicaId }) => replicaId === lastLeadership?.replicaId);
+    return CAUSES.get(miss)?.({ health: assessClusterHealth(state, cluster), first, reading: value });
   }
   if (miss === "writes.lost high") {
-    const early = acknowledgesAtOnce(cluster) ? " Its leaders do not wait for followers." : "";
-    return `The cluster lost acknowledged writes.${early}`;
+    const asyncNote = acknowledgesAtOnce(cluster) ? " Its leaders do not wait for followers." : "";
+    return `The cluster lost acknowledged writes.${asyncNote}`;
   }
   const waitsForAll = miss === "writes.acknowledged low" && cluster.mode === "synchronous";
-  const isShort =
+  const lacksReplica =
     !cluster.synchronousDegrades && sharded.shards.some((shard) => shard.copies.some(({ alive }) => !alive));
-  return waitsForAll && isShort ? "Writes now wait for every replica, even those that are down." : undefined;
+  return waitsForAll && lacksReplica ? "Writes now wait for every replica, even those that are down." : undefined;
 }
 
 /** Returns a broken puzzle rule, or else a specific cause, or else the run's story. */
@@ -149,11 +150,11 @@ export function explainPuzzleFailure(
     return "Nothing changes until you make a move.";
   if (outcome.foul === undefined && outcome.lateBy !== undefined)
     return `Right, but too slow. The cluster recovers, but needs about ${formatDuration(outcome.lateBy)} more to reach the goal.`;
-  const causes = puzzle.goal.map((requirement, place) => {
-    const reading = outcome.readings.at(-1)?.values[place];
-    return meetsRequirement(requirement, reading)
+  const causes = puzzle.goal.map((requirement, index) => {
+    const value = outcome.readings.at(-1)?.values[index];
+    return meetsRequirement(requirement, value)
       ? undefined
-      : explainRequirement(requirement, reading ?? 0, puzzle, state);
+      : explainRequirement(requirement, value ?? 0, puzzle, state);
   });
   const { sentence, reason } = selectShardedStory(state) ?? selectStory(state);
   return outcome.foul ?? causes.find(Boolean) ?? outcome.readings.at(-1)?.unchecked ?? `${sentence} ${reason}`;

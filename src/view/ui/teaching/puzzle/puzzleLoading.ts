@@ -19,16 +19,16 @@ export function loadBuiltInPuzzle(name: string, seed?: number): LoadedPuzzle | u
   const file = findPuzzleFile(name);
   if (file === undefined) return undefined;
   const checked = checkScenario(file);
-  const made = checked.ok ? compileScenario(checked.value, { seed }) : checked;
-  if (!made.ok) throw new Error(`The puzzle “${name}” cannot be opened: ${made.problem}`);
-  const { config, commands, puzzle, view } = made.value;
+  const compiled = checked.ok ? compileScenario(checked.value, { seed }) : checked;
+  if (!compiled.ok) throw new Error(`The puzzle “${name}” cannot be opened: ${compiled.problem}`);
+  const { config, commands, puzzle, view } = compiled.value;
   const inputs = { modelVersion: MODEL_VERSION, config, commands };
   return puzzle && createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed);
 }
 
 /** Adds the sender's move count from the URL, unless that count is impossible. */
-export function withFriendScore(scenario: LoadedPuzzle, said: string | null): LoadedPuzzle {
-  const friend = Number(said);
+export function withFriendScore(scenario: LoadedPuzzle, scoreParam: string | null): LoadedPuzzle {
+  const friend = Number(scoreParam);
   const isPossible = Number.isInteger(friend) && friend >= 1 && friend <= scenario.puzzle.moves;
   return isPossible ? { ...scenario, puzzle: { ...scenario.puzzle, friend } } : scenario;
 }
@@ -40,8 +40,8 @@ export function deserializePuzzle({ puzzle, inputs, lesson = "link", speed }: Ru
 
 /** True if both the name and the run match a built-in puzzle. */
 export function isBuiltInPuzzle({ name, inputs }: LoadedPuzzle): boolean {
-  const known = loadBuiltInPuzzle(name);
-  return known !== undefined && digestAcrossReleases(known.inputs) === digestAcrossReleases(inputs);
+  const puzzle = loadBuiltInPuzzle(name);
+  return puzzle !== undefined && digestAcrossReleases(puzzle.inputs) === digestAcrossReleases(inputs);
 }
 
 /** Ignores the options that are newer than puzzles, so that a puzzle saved by an earlier release still counts. */

@@ -82,45 +82,45 @@ function formatTarget({ unit, least, most }: Exclude<Requirement, { verdict: unk
 export function formatGoalMetric(
   { labels }: Puzzle,
   requirement: Requirement,
-  reading: number | undefined,
+  measured: number | undefined,
 ): GoalMetric {
   const subject = subjectOf(requirement);
-  const own = Object.hasOwn(labels, subject) ? labels[subject] : undefined;
-  const isMet = meetsRequirement(requirement, reading);
+  const customLabel = Object.hasOwn(labels, subject) ? labels[subject] : undefined;
+  const isMet = meetsRequirement(requirement, measured);
   if ("verdict" in requirement) {
-    const label = own ?? `Violations of “${GUARANTEE_DESCRIPTIONS[requirement.verdict]}”`;
-    const value = reading === undefined ? "–" : formatCount(reading);
+    const label = customLabel ?? `Violations of “${GUARANTEE_DESCRIPTIONS[requirement.verdict]}”`;
+    const value = measured === undefined ? "–" : formatCount(measured);
     return { value, label, wanted: "none", isMet, isLoss: false, share: undefined };
   }
   const { unit, least = 0 } = requirement;
   return {
-    value: reading === undefined ? "–" : formatAmount(unit, rounded(requirement, reading)),
-    label: own ?? subject,
+    value: measured === undefined ? "–" : formatAmount(unit, rounded(requirement, measured)),
+    label: customLabel ?? subject,
     wanted: formatTarget(requirement),
     isMet,
-    isLoss: subject.endsWith("writes.lost") && (reading ?? 0) > 0,
-    share: least === 0 ? undefined : Math.min(1, (reading ?? 0) / least),
+    isLoss: subject.endsWith("writes.lost") && (measured ?? 0) > 0,
+    share: least === 0 ? undefined : Math.min(1, (measured ?? 0) / least),
   };
 }
 
 /** Describes each requirement that is unmet at the end of the run. */
 export function describeMissedGoals(puzzle: Puzzle, { readings }: PuzzleOutcome): string {
   return puzzle.goal
-    .map((requirement, place) => formatGoalMetric(puzzle, requirement, readings.at(-1)?.values[place]))
+    .map((requirement, index) => formatGoalMetric(puzzle, requirement, readings.at(-1)?.values[index]))
     .flatMap(({ isMet, value, label, wanted }) => (isMet ? [] : `${label}: ${value}. The goal is ${wanted}.`))
     .join(" ");
 }
 
 /** Names every side except the largest. */
 function describePartition(groups: readonly (readonly Address[])[]): string {
-  const apart = groups.toSorted((a, b) => a.length - b.length).slice(0, Math.max(1, groups.length - 1));
-  return `Isolated ${apart.map(formatStageNames).join("; ")}`;
+  const smallerGroups = groups.toSorted((a, b) => a.length - b.length).slice(0, Math.max(1, groups.length - 1));
+  return `Isolated ${smallerGroups.map(formatStageNames).join("; ")}`;
 }
 
 function describeMoveAction(move: PuzzleMove, state: ViewState): string {
   const { at, shard } = move[0];
-  const given = move.map(({ command }) => toOriginalCommand(command));
-  const command = given.at(-1);
+  const commands = move.map(({ command }) => toOriginalCommand(command));
+  const command = commands.at(-1);
   if (command === undefined || command.kind === "aimed" || command.kind === "leftOut") return "A move";
   if (command.kind === "setMode") return `Switched to ${command.mode}`;
   if (command.kind === "partition" && state.sharded === undefined) return describePartition(command.groups);
@@ -128,9 +128,11 @@ function describeMoveAction(move: PuzzleMove, state: ViewState): string {
     return `Disconnected ${formatStageNames([command.to, command.from])}`;
   }
   const name = formatRoutedCommandName(state, { command, ...(shard === undefined ? {} : { shard }) }, at, state.lanes);
-  const machines = new Set(given.flatMap((one) => ("replicaId" in one ? machineName(one.replicaId) : [])));
-  const whole = machines.size > 1 ? name.replace(/\bm\d+/, formatList([...machines])) : name;
-  return whole.replace(`, at ${formatClock(at)}`, "");
+  const machines = new Set(
+    commands.flatMap((original) => ("replicaId" in original ? machineName(original.replicaId) : [])),
+  );
+  const fullName = machines.size > 1 ? name.replace(/\bm\d+/, formatList([...machines])) : name;
+  return fullName.replace(`, at ${formatClock(at)}`, "");
 }
 
 /** Describes a move, including its time unless it was made at the start. */

@@ -5,5 +5,7 @@ import { DraggableNumber } from "./DraggableNumber.tsx";
 /** Shows the what-if values that belong beside one replica or client in a diagram. */
 export function MemberWhatIfValues({ member }: { readonly member: Address }) {
   const numbers = useView(({ whatIf }) => whatIf?.question.numbers);
-  return numbers?.map(({ name, look }, at) => (look === member ? <DraggableNumber key={name} at={at} isCopy /> : null));
+  return numbers?.map(({ name, look }, index) =>
+    look === member ? <DraggableNumber key={name} at={index} isCopy /> : null,
+  );
 }

@@ -20,12 +20,12 @@ interface StoryWhatIfProps {
 
 export default function StoryWhatIf({ cause, question }: StoryWhatIfProps) {
   const services = useServices();
-  const lost = useRealRunView((state) => (state.preview === undefined ? countLostWrites(state).total : undefined));
-  const isOffered = useView(({ whatIf }) => whatIf !== undefined);
+  const lostCount = useRealRunView((state) => (state.preview === undefined ? countLostWrites(state).total : undefined));
+  const isAvailable = useView(({ whatIf }) => whatIf !== undefined);
   // Renew the offer after each loss, because the previews end there. Never base an offer on a preview's own state.
   useEffect(() => {
-    const offer = lost === undefined ? undefined : createQuorumWhatIf(services.store.getState(), cause);
+    const offer = lostCount === undefined ? undefined : createQuorumWhatIf(services.store.getState(), cause);
     return offer && startWhatIf(services, offer);
-  }, [services, cause, lost]);
-  return isOffered ? <WhatIfPrompt /> : <p className="steps-question strong balanced">{question}</p>;
+  }, [services, cause, lostCount]);
+  return isAvailable ? <WhatIfPrompt /> : <p className="steps-question strong balanced">{question}</p>;
 }

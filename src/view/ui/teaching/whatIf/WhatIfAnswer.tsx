@@ -17,16 +17,16 @@ interface WhatIfAnswerProps {
  * Shows the what-if answer over its children. They keep their space, so that the dragged value stays under the pointer.
  */
 export function WhatIfAnswer({ className, title, more, children }: WhatIfAnswerProps) {
-  const moved = useView(selectActiveWhatIf);
-  const words = moved && describeWhatIfResult(moved);
+  const whatIf = useView(selectActiveWhatIf);
+  const text = whatIf && describeWhatIfResult(whatIf);
   return (
-    <div className="what-if-words" data-moved={words === undefined ? undefined : ""}>
+    <div className="what-if-words" data-moved={text === undefined ? undefined : ""}>
       <div className={className}>{children}</div>
       <div className="rows" aria-live="polite" aria-atomic="true">
-        {words === undefined ? null : (
+        {text === undefined ? null : (
           <>
-            <h2 className={title}>{words.title}</h2>
-            <p className={more}>{words.more}</p>
+            <h2 className={title}>{text.title}</h2>
+            <p className={more}>{text.more}</p>
           </>
         )}
       </div>

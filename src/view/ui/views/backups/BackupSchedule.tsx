@@ -8,22 +8,22 @@ import { canStartBackups, describeBackupSchedule } from "../../../narration/back
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
-const INTERVAL = seconds(10);
+const BACKUP_INTERVAL = seconds(10);
 const KEPT_BACKUPS = 3;
 
 /** When the script takes its last backup; 0 if it takes none, and undefined until that is known. */
 function useLastScriptedBackup(): Micros | undefined {
   const services = useServices();
   const script = useView(({ runId, travelled }) => `${runId} ${travelled.scriptEnd}`);
-  const [found, setFound] = useState<{ readonly script: string; readonly at: Micros }>();
+  const [lastBackup, setLastBackup] = useState<{ readonly script: string; readonly at: Micros }>();
   useEffect(() => {
     void notifyOnError(services, async () => {
       const { inputs } = await services.session.inputs();
-      const last = inputs.commands.findLast((timed) => timed.script && timed.command.kind === "backup");
-      setFound({ script, at: last?.at ?? ZERO });
+      const last = inputs.commands.findLast((entry) => entry.script && entry.command.kind === "backup");
+      setLastBackup({ script, at: last?.at ?? ZERO });
     });
   }, [services, script]);
-  return found?.script === script ? found.at : undefined;
+  return lastBackup?.script === script ? lastBackup.at : undefined;
 }
 
 export function BackupSchedule({ overview }: { readonly overview: BackupOverview }): ReactElement | null {
@@ -36,7 +36,7 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
   const start = (): Promise<boolean> =>
     dispatchCommand(
       services,
-      { kind: "backup", keep: Math.max(KEPT_BACKUPS, backups.length), interval: INTERVAL },
+      { kind: "backup", keep: Math.max(KEPT_BACKUPS, backups.length), interval: BACKUP_INTERVAL },
       { resume: "always", isReal: true },
     );
   return (
@@ -44,7 +44,7 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
       {text === undefined ? null : <p className="diagram-story-note quiet">{text}</p>}
       {isScripted || !canStartBackups(overview) ? null : (
         <Button kind={backups.length === 0 ? "main" : undefined} onClick={() => void start()}>
-          Back up now and every {toSeconds(INTERVAL)}&nbsp;s
+          Back up now and every {toSeconds(BACKUP_INTERVAL)}&nbsp;s
         </Button>
       )}
     </>

@@ -45,13 +45,13 @@ function NextStep({ phase, overview }: Pick<BackupNarration, "phase"> & { readon
 }
 
 export function BackupStory({ overview }: { readonly overview: BackupOverview | undefined }) {
-  const playing = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.playing);
   usePauseToDecide(overview);
   if (overview === undefined) return <DiagramStory sentence="Backups" reason="" />;
   const { phase, ...story } = narrateBackups(overview);
   const notes: Partial<Record<typeof phase, string>> = {
     intact: "Ordinary writes add and remove products, so the count can vary.",
-    deleted: playing ? "Every new write adds to the cost of a restore." : "The run is paused while you decide.",
+    deleted: isPlaying ? "Every new write adds to the cost of a restore." : "The run is paused while you decide.",
     restored:
       "Replaying the log up to a chosen moment is called point-in-time recovery. A restore replaces the log, so undo it to try another moment.",
   };

@@ -21,9 +21,9 @@ import { RestoreResult } from "./RestoreResult.tsx";
 import { WriteStrip } from "./WriteStrip.tsx";
 import "./backups.css";
 
-const NAME = "Backups";
+const DIAGRAM_NAME = "Backups";
 
-const askBackups = (session: ClusterSession) => session.ask("backups", DEFAULT_CATEGORY);
+const fetchBackups = (session: ClusterSession) => session.ask("backups", DEFAULT_CATEGORY);
 
 function isQuestionOpen(state: ViewState): boolean {
   const progress = selectLessonProgress(state);
@@ -41,7 +41,7 @@ function canChangeRun(state: ViewState): boolean {
 }
 
 function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
-  const { answer, problem } = useRunQuery(askBackups);
+  const { answer, problem } = useRunQuery(fetchBackups);
   const isExploring = useView(isExploringLesson);
   const hidesContents = useView(isQuestionOpen);
   // The story starts with a single button, which deletes the products.
@@ -50,7 +50,7 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
   return (
     <>
       <DiagramFrame
-        name={NAME}
+        name={DIAGRAM_NAME}
         title="Writes and backups"
         detail={(id) => answer && <ProductCount overview={answer} id={id} />}
         figure={(id) => answer && <ProductMarks overview={answer} id={id} />}
@@ -81,13 +81,13 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
 }
 
 export default function BackupsDiagram() {
-  const unsupported = useUnsupportedReason("backups");
+  const unsupportedReason = useUnsupportedReason("backups");
   const hasStory = useView(hasDiagramStory) && !isEmbedded();
-  if (unsupported === undefined) return <RecordedBackups hasStory={hasStory} />;
+  if (unsupportedReason === undefined) return <RecordedBackups hasStory={hasStory} />;
   return (
     <>
-      <DiagramFrame name={NAME} title={NAME}>
-        <p role="status">{unsupported}</p>
+      <DiagramFrame name={DIAGRAM_NAME} title={DIAGRAM_NAME}>
+        <p role="status">{unsupportedReason}</p>
       </DiagramFrame>
       {hasStory ? <UnsupportedStory /> : null}
     </>

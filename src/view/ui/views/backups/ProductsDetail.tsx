@@ -8,8 +8,8 @@ import { DEFAULT_CATEGORY, formatItems } from "../../../narration/backups/restor
 const ROWS = 3;
 /** More products than fit in this many columns are too small to see, so only their count is shown. */
 const MAX_COLUMNS = 15;
-const TENT = "m.5 .12l.42 .76h-.84z";
-const BOX = "m.15 .15h.7v.7h-.7z";
+const TRIANGLE_PATH = "m.5 .12l.42 .76h-.84z";
+const SQUARE_PATH = "m.15 .15h.7v.7h-.7z";
 
 interface ProductsProps {
   readonly overview: BackupOverview;
@@ -27,7 +27,10 @@ export function ProductMarks({ overview, id }: ProductsProps): ReactNode {
   const columns = Math.ceil(Math.max(15, deleted, ...overview.replicas.map(({ items = 0 }) => items)) / ROWS);
   const trace = (from: number, to: number) =>
     Array.from({ length: to - from }, (_, index) => from + index)
-      .map((cell) => `M${cell % columns} ${Math.floor(cell / columns)}${category === DEFAULT_CATEGORY ? TENT : BOX}`)
+      .map(
+        (cell) =>
+          `M${cell % columns} ${Math.floor(cell / columns)}${category === DEFAULT_CATEGORY ? TRIANGLE_PATH : SQUARE_PATH}`,
+      )
       .join("");
   const items = overview.replicas.find(({ replicaId }) => replicaId === id)?.items;
   if (items === undefined || columns > MAX_COLUMNS) return null;

@@ -26,12 +26,12 @@ function isRecovered({ clusterRestores, deletion }: BackupOverview): boolean {
 
 export function RestoreControls({ overview, children }: RestoreControlsProps) {
   const services = useServices();
-  const playing = useView((state) => state.playing);
-  const [replayLog, setReplayLog] = useState(false);
+  const isPlaying = useView((state) => state.playing);
+  const [replaysLog, setReplaysLog] = useState(false);
   const [choice, setChoice] = useState({ to: NEVER, restores: 0 });
   const { category, problem, writes } = overview;
   const restores = overview.clusterRestores.length;
-  const points = listOfferedPoints(overview, replayLog);
+  const points = listOfferedPoints(overview, replaysLog);
   const point = points.findLast(({ to }) => to <= choice.to) ?? points[0];
   if (point === undefined || problem !== undefined)
     return (
@@ -43,14 +43,14 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
   const showsResult = isRecovered(overview) && choice.restores !== restores;
   const choose = (to: Micros) => {
     setChoice({ to, restores });
-    if (playing) void notifyOnError(services, () => services.session.pause());
+    if (isPlaying) void notifyOnError(services, () => services.session.pause());
   };
   const press = () => {
-    if (showsResult || playing) choose(point.to);
+    if (showsResult || isPlaying) choose(point.to);
     else void notifyOnError(services, () => restoreCluster(services, point, category));
   };
-  const verb = playing ? "Pause to restore" : "Restore";
-  const lacksLog = replayLog && !writes.some(({ backupAt }) => backupAt === point.backupAt);
+  const verb = isPlaying ? "Pause to restore" : "Restore";
+  const lacksLog = replaysLog && !writes.some(({ backupAt }) => backupAt === point.backupAt);
   return (
     <>
       {showsResult ? (
@@ -60,7 +60,7 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
         </>
       ) : (
         <>
-          <h2 className="bold">Drag the restore point to a {replayLog ? "write" : "backup"}</h2>
+          <h2 className="bold">Drag the restore point to a {replaysLog ? "write" : "backup"}</h2>
           <WriteStrip overview={overview} showsContents planned={point}>
             <RestoreSlider overview={overview} points={points} value={point} onChange={({ to }) => choose(to)} />
           </WriteStrip>
@@ -84,9 +84,9 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
             <label className="row target grow unbroken">
               <input
                 type="checkbox"
-                checked={replayLog}
+                checked={replaysLog}
                 onChange={({ target }) => {
-                  setReplayLog(target.checked);
+                  setReplaysLog(target.checked);
                   choose(choice.to === NEVER ? point.to : choice.to);
                 }}
               />

@@ -10,10 +10,10 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 export function RestoreReplicaButton({ overview }: { readonly overview: BackupOverview }) {
   const services = useServices();
   const only = useView(({ replicas }) => replicas.findLast(({ role }) => role !== "leader")?.replicaId);
-  const playing = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.playing);
   const backup = findGoodBackup(overview);
   if (only === undefined || backup === undefined || overview.problem !== undefined) return null;
-  const isWaiting = !playing && overview.restore?.at === overview.at;
+  const isWaiting = !isPlaying && overview.restore?.at === overview.at;
   const press = async () => {
     if (isWaiting) return services.session.play();
     // In a playing run, the products would be gone again before they could be drawn.

@@ -19,7 +19,7 @@ export function RestoreSlider({ overview, points, value, onChange }: RestoreSlid
     const scale = createStripScale(overview);
     onChange(findNearestPoint(points, ({ to }) => Math.abs(left + (scale(to) * width) / 100 - clientX)) ?? value);
   };
-  const grab = (event: PointerEvent) => {
+  const startDrag = (event: PointerEvent) => {
     if (event.button !== 0 || event.target !== event.currentTarget) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     follow(event);
@@ -41,7 +41,7 @@ export function RestoreSlider({ overview, points, value, onChange }: RestoreSlid
       aria-valuemax={points.length - 1}
       aria-valuenow={points.indexOf(value)}
       aria-valuetext={`${formatMoment(value.to)}. ${describeCost(value, overview.category)}.`}
-      onPointerDown={grab}
+      onPointerDown={startDrag}
       onPointerMove={follow}
       onKeyDown={step}
     >

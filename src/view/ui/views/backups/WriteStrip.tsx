@@ -5,11 +5,11 @@ import type { BackupOverview, RestorePoint } from "../../../../model/protocol/ba
 import { describeStrip, formatItems, formatMoment } from "../../../narration/backups/restoreText.ts";
 import { chooseLabelledBackups, containsWrite, createStripScale } from "./stripLayout.ts";
 
-const FATES = ["kept", "replayed", "discarded"] as const;
-type Fate = (typeof FATES)[number];
+const WRITE_OUTCOMES = ["kept", "replayed", "discarded"] as const;
+type WriteOutcome = (typeof WRITE_OUTCOMES)[number];
 
 /** The marks differ in shape as well as in colour. Each path starts with its y coordinate. */
-const MARKS: Readonly<Record<Fate, string>> = { kept: "3v4", replayed: "1v8", discarded: "1v3m0 2v3" };
+const MARKS: Readonly<Record<WriteOutcome, string>> = { kept: "3v4", replayed: "1v8", discarded: "1v3m0 2v3" };
 
 interface WriteStripProps {
   readonly overview: BackupOverview;
@@ -28,17 +28,17 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
   const scale = createStripScale(overview);
   const x = (time: Micros) => `${scale(time)}%`;
   const point = planned ?? clusterRestores.at(-1);
-  const labelled = chooseLabelledBackups(backups, point?.backupAt ?? deletion?.at ?? at);
-  const getFate = (time: Micros): Fate => {
+  const labelledBackups = chooseLabelledBackups(backups, point?.backupAt ?? deletion?.at ?? at);
+  const outcomeAt = (time: Micros): WriteOutcome => {
     if (!containsWrite(clusterRestores, planned?.to ?? at, time)) return "discarded";
     return point !== undefined && time > point.backupAt && time <= point.to ? "replayed" : "kept";
   };
-  const groups = FATES.map((fate) => ({
-    fate,
-    times: writeTimes.filter((time) => scale(time) >= 0 && getFate(time) === fate),
+  const groups = WRITE_OUTCOMES.map((outcome) => ({
+    fate: outcome,
+    times: writeTimes.filter((time) => scale(time) >= 0 && outcomeAt(time) === outcome),
   })).filter(({ times }) => times.length > 0);
   const deletedAt = deletion !== undefined && scale(deletion.at) >= 0 ? deletion.at : undefined;
-  const omitted =
+  const omittedRange =
     omittedUntil === undefined || scale(omittedUntil) <= 0
       ? undefined
       : { width: scale(omittedUntil), text: `Writes before ${formatMoment(omittedUntil)} are not shown.` };
@@ -48,7 +48,7 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
         <div role="img" aria-label={describeStrip(overview, showsContents)}>
           <div className="backup-cards">
             {backups.length === 0 ? <span className="quiet">No backups yet</span> : null}
-            {labelled.map(({ to, items }) => (
+            {labelledBackups.map(({ to, items }) => (
               <p key={to} data-chosen={to === point?.backupAt}>
                 <b className="strong">backup {formatMoment(to)}</b>
                 {showsContents ? <span>{formatItems(items, category)}</span> : null}
@@ -56,15 +56,15 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
             ))}
           </div>
           <svg className="backup-stems" aria-hidden="true">
-            {labelled.map(({ to }, index) => (
-              <line key={to} x1={`${(100 * (index + 0.5)) / labelled.length}%`} x2={x(to)} y2="85%" />
+            {labelledBackups.map(({ to }, index) => (
+              <line key={to} x1={`${(100 * (index + 0.5)) / labelledBackups.length}%`} x2={x(to)} y2="85%" />
             ))}
             {backups.map(({ to }) => (
               <circle key={to} cx={x(to)} cy="85%" r="0.22em" />
             ))}
           </svg>
           <svg className="backup-writes" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
-            {omitted === undefined ? null : <path d={`M0 5H${omitted.width}`} strokeDasharray="3 6" />}
+            {omittedRange === undefined ? null : <path d={`M0 5H${omittedRange.width}`} strokeDasharray="3 6" />}
             {groups.map(({ fate, times }) => (
               <path key={fate} data-fate={fate} d={times.map((time) => `M${scale(time)} ${MARKS[fate]}`).join("")} />
             ))}
@@ -84,12 +84,12 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
         {children}
       </div>
       <p className="backup-legend quiet">
-        {omitted === undefined ? null : (
+        {omittedRange === undefined ? null : (
           <span>
             <svg viewBox="0 0 10 10" aria-hidden="true">
               <path d="M0 5h2m2 0h2m2 0h2" />
             </svg>
-            {omitted.text}
+            {omittedRange.text}
           </span>
         )}
         {groups.map(({ fate }) => (

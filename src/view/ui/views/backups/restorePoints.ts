@@ -4,14 +4,16 @@ import type { BackupOverview, RestorePoint } from "../../../../model/protocol/ba
 /** Oldest first. Points in the middle of a bulk delete are left out, because they are too close to tell apart. */
 export function listOfferedPoints(
   { backups, writes, deletion }: BackupOverview,
-  replayLog: boolean,
+  replaysLog: boolean,
 ): readonly RestorePoint[] {
-  if (!replayLog) return backups;
+  if (!replaysLog) return backups;
   // Another client's write can land between the deletes.
   const first = writes.findIndex(({ isBulkDelete, to }) => isBulkDelete && to >= (deletion?.at ?? 0));
   const last = writes.findLastIndex(({ isBulkDelete }) => isBulkDelete);
-  const whole = writes.filter((_, index) => first < 0 || index < first || index >= last);
-  return [...new Map([...backups, ...whole].map((point) => [point.to, point])).values()].sort((a, b) => a.to - b.to);
+  const safeWrites = writes.filter((_, index) => first < 0 || index < first || index >= last);
+  return [...new Map([...backups, ...safeWrites].map((point) => [point.to, point])).values()].sort(
+    (a, b) => a.to - b.to,
+  );
 }
 
 /** The backups, and the last point that still has products. */
@@ -26,10 +28,10 @@ const SNAP_PIXELS = 4;
 
 export function findNearestPoint(
   points: readonly RestorePoint[],
-  pixelsTo: (point: RestorePoint) => number,
+  distancePxTo: (point: RestorePoint) => number,
 ): RestorePoint | undefined {
-  const near = listLandmarks(points).filter((point) => pixelsTo(point) <= SNAP_PIXELS);
-  return (near.length > 0 ? near : points).toSorted((a, b) => pixelsTo(a) - pixelsTo(b))[0];
+  const nearby = listLandmarks(points).filter((point) => distancePxTo(point) <= SNAP_PIXELS);
+  return (nearby.length > 0 ? nearby : points).toSorted((a, b) => distancePxTo(a) - distancePxTo(b))[0];
 }
 
 /** Undefined for a key that does not move the slider. */

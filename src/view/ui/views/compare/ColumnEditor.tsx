@@ -26,8 +26,8 @@ interface ChoiceListProps {
 
 /** A dropdown whose options are self-explanatory, so only screen readers get its label. */
 function ChoiceList({ label, value, choices, onChoose }: ChoiceListProps) {
-  const choose = (chosen: string) => {
-    const choice = choices.find((known) => known.value === chosen);
+  const choose = (chosenValue: string) => {
+    const choice = choices.find((candidate) => candidate.value === chosenValue);
     if (choice !== undefined) onChoose(choice.sets);
   };
   return (
@@ -56,7 +56,7 @@ export function ColumnEditor({ cluster, columns, onChange }: ColumnEditorProps) 
   const titles = columnTitles(columns);
   const writes = writeChoices(cluster);
   const change = (position: number, sets: Partial<ComparedSettings>) =>
-    onChange(columns.map((column, at) => (at === position ? { ...column, ...sets } : column)));
+    onChange(columns.map((column, index) => (index === position ? { ...column, ...sets } : column)));
   return (
     <div className="compare-runs rows gap-3" data-runs={columns.length}>
       {columns.map((column, position) => (
@@ -71,7 +71,7 @@ export function ColumnEditor({ cluster, columns, onChange }: ColumnEditorProps) 
                 name={`Remove ${titles[position]}`}
                 Icon={X}
                 className="last"
-                onClick={() => onChange(columns.filter((_, at) => at !== position))}
+                onClick={() => onChange(columns.filter((_, index) => index !== position))}
               />
             ) : null}
           </div>

@@ -28,9 +28,9 @@ interface ChartSpec {
 
 const milliseconds = (value: number) => formatDuration(micros(value * 1_000));
 
-const share = (value: number) => formatPercent(Math.round(value * 1_000) / 1_000);
+const formatFraction = (value: number) => formatPercent(Math.round(value * 1_000) / 1_000);
 /** The fraction of true nearest neighbours that the worst replica misses (1 - recall). */
-const missed: PointAccessor = ({ recall }) => (recall === null ? null : 1 - recall);
+const recallLoss: PointAccessor = ({ recall }) => (recall === null ? null : 1 - recall);
 
 const CHARTS: readonly ChartSpec[] = [
   { name: "Maximum lag", read: ({ lag }) => lag, words: formatDuration, scale: "even", least: SMALLEST_LAG_AXIS },
@@ -45,12 +45,12 @@ const CHARTS: readonly ChartSpec[] = [
   { name: "Acknowledged", read: ({ acknowledged }) => acknowledged, words: formatCount, scale: "even", least: 10 },
   { name: "Lost", read: ({ lost }) => lost, words: formatCount, scale: "even", least: 5 },
   { name: "Stale reads", read: ({ stale }) => stale, words: formatCount, scale: "even", least: 5 },
-  { name: "Missed in searches", read: missed, words: share, scale: "even", least: 0.1 },
+  { name: "Missed in searches", read: recallLoss, words: formatFraction, scale: "even", least: 0.1 },
 ];
 
 /** Width of each chart's viewBox, which is stretched to fill the available space. */
-const WIDTH = 440;
-const HEIGHT = 72;
+const CHART_WIDTH = 440;
+const CHART_HEIGHT = 72;
 
 function pointsOf({ run }: NamedColumn): readonly SeriesPoint[] {
   return run?.points ?? [];
@@ -90,14 +90,15 @@ function ValuesAtPlayhead({ axis, columns, playhead }: ChartProps) {
 const LABEL_MARGIN_FRACTION = 0.05;
 
 function Ruler({ span }: { readonly span: ComparedSpan }) {
-  const ticks = timeTicks({ start: span.from, span: span.to - span.from }, WIDTH);
+  const ticks = timeTicks({ start: span.from, span: span.to - span.from }, CHART_WIDTH);
   return (
     <div className="compare-ruler small faint relative" aria-hidden="true">
       {ticks.map(({ at, label }) => {
-        const share = timeFraction(at, span);
-        if (label === undefined || share < LABEL_MARGIN_FRACTION || share > 1 - LABEL_MARGIN_FRACTION) return null;
+        const fraction = timeFraction(at, span);
+        if (label === undefined || fraction < LABEL_MARGIN_FRACTION || fraction > 1 - LABEL_MARGIN_FRACTION)
+          return null;
         return (
-          <span key={at} className="unbroken" style={{ left: `${share * 100}%` }}>
+          <span key={at} className="unbroken" style={{ left: `${fraction * 100}%` }}>
             {label}
           </span>
         );
@@ -109,11 +110,11 @@ function Ruler({ span }: { readonly span: ComparedSpan }) {
 function Cursor({ playhead }: { readonly playhead: Playhead }) {
   const line = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const place = () => {
+    const moveLine = () => {
       line.current?.style.setProperty("left", `${timeFraction(playhead.panelAt(), playhead.span) * 100}%`);
     };
-    place();
-    return playhead.onPanel(place);
+    moveLine();
+    return playhead.onPanel(moveLine);
   }, [playhead]);
   return <div className="compare-cursor cover" ref={line} />;
 }
@@ -122,8 +123,8 @@ function Chart({ axis, columns, playhead }: ChartProps) {
   const { span } = playhead;
   const top = useMemo(() => sharedAxisMax(columns.map(pointsOf), axis.read, axis.least), [columns, axis]);
   const paths = useMemo(() => {
-    const plane = { width: WIDTH, height: HEIGHT, top, scale: axis.scale };
-    return columns.map((column) => seriesPath(pointsOf(column), axis.read, span, plane));
+    const chartArea = { width: CHART_WIDTH, height: CHART_HEIGHT, top, scale: axis.scale };
+    return columns.map((column) => seriesPath(pointsOf(column), axis.read, span, chartArea));
   }, [columns, axis, span, top]);
   const seek = ({ currentTarget, clientX, buttons, type }: PointerEvent<HTMLElement>) => {
     if (type === "pointermove" && buttons === 0) return;
@@ -144,7 +145,7 @@ function Chart({ axis, columns, playhead }: ChartProps) {
         <svg
           className="block wide tall"
           overflow="visible"
-          viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
+          viewBox={`0 0 ${CHART_WIDTH} ${CHART_HEIGHT}`}
           preserveAspectRatio="none"
           aria-hidden="true"
         >

@@ -23,9 +23,9 @@ interface OutcomeProps {
 export function CompareOutcome({ found: { order, runs }, setUp }: OutcomeProps) {
   const [showsAll, setShowsAll] = useState(false);
   const columns = namedColumns(order, runs);
-  const known = completedRuns(columns);
-  const conclusion = known.length === columns.length ? concludeRuns(known, order) : undefined;
-  const notes = [setUp, ...describeOmittedActions(order, known), describeBacklogWrites(known, order.from)]
+  const finishedRuns = completedRuns(columns);
+  const conclusion = finishedRuns.length === columns.length ? concludeRuns(finishedRuns, order) : undefined;
+  const notes = [setUp, ...describeOmittedActions(order, finishedRuns), describeBacklogWrites(finishedRuns, order.from)]
     .filter(Boolean)
     .join(" ");
   return (
@@ -43,7 +43,7 @@ export function CompareOutcome({ found: { order, runs }, setUp }: OutcomeProps) 
             <Button onClick={() => setShowsAll(!showsAll)}>
               {showsAll ? "Show fewer metrics" : "Show all metrics"}
             </Button>
-            {conclusion === undefined ? null : <ExportButtons runs={known} order={order} notes={notes} />}
+            {conclusion === undefined ? null : <ExportButtons runs={finishedRuns} order={order} notes={notes} />}
           </div>
         </CompareTable>
         <Findings findings={conclusion?.findings ?? []} />

@@ -67,7 +67,7 @@ export function ExportButtons({ runs, order, notes }: ExportButtonsProps) {
   const saveMarkdown = () => saveText("comparison.md", "text/markdown", formatMarkdown());
   // If the browser denies clipboard access, download the text instead.
   const copy = () => copyToClipboard(formatMarkdown()).then(() => setCopied(true), saveMarkdown);
-  const Sign = isCopied ? Check : Copy;
+  const Icon = isCopied ? Check : Copy;
   return (
     <>
       <Button onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, order))}>
@@ -79,7 +79,7 @@ export function ExportButtons({ runs, order, notes }: ExportButtonsProps) {
         Markdown
       </Button>
       <Button onClick={() => void copy()}>
-        <Sign size={16} aria-hidden="true" />
+        <Icon size={16} aria-hidden="true" />
         {isCopied ? "Copied" : "Copy as Markdown"}
       </Button>
     </>

@@ -16,15 +16,15 @@ function commandKey({ at, verb, was }: ResolvedTarget): string {
 
 /** A sentence for each command that hit different replicas: "crash at 6.000 s: r1 in the open run, r2 in Quorum". */
 export function describeDifferentTargets(runs: readonly NamedRun[]): readonly string[] {
-  const byKey = new Map(runs.flatMap(({ run }) => run.aims.map((aim) => [commandKey(aim), aim])));
-  const inOrder = [...byKey].sort(([, one], [, other]) => one.at - other.at);
-  return inOrder.flatMap(([key, { at, verb, was }]) => {
-    const others = runs.flatMap(({ title, run }) => {
-      const aim = run.aims.find((own) => commandKey(own) === key);
-      return aim === undefined || aim.found === was ? [] : [`${formatTarget(aim)} in ${title}`];
+  const byKey = new Map(runs.flatMap(({ run }) => run.aims.map((target) => [commandKey(target), target])));
+  const sortedTargets = [...byKey].sort(([, a], [, b]) => a.at - b.at);
+  return sortedTargets.flatMap(([key, { at, verb, was }]) => {
+    const otherTexts = runs.flatMap(({ title, run }) => {
+      const target = run.aims.find((candidate) => commandKey(candidate) === key);
+      return target === undefined || target.found === was ? [] : [`${formatTarget(target)} in ${title}`];
     });
-    if (others.length === 0) return [];
-    return [`${verb} at ${formatClock(at)}: ${nameOf(was)} in the current run, ${formatList(others)}`];
+    if (otherTexts.length === 0) return [];
+    return [`${verb} at ${formatClock(at)}: ${nameOf(was)} in the current run, ${formatList(otherTexts)}`];
   });
 }
 

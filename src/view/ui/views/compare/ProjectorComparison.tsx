@@ -26,8 +26,8 @@ const MAX_PLAYBACK_SECONDS = 20;
 
 /** The slowest rate, 1× or above, that plays the span within {@link MAX_PLAYBACK_SECONDS}. */
 export function choosePlaybackRate({ from, to }: ComparedSpan): number {
-  const offered = COMPARISON_PLAYBACK_RATES.filter((rate) => rate >= 1);
-  return offered.find((rate) => toSeconds(to) - toSeconds(from) <= rate * MAX_PLAYBACK_SECONDS) ?? Math.max(...offered);
+  const rates = COMPARISON_PLAYBACK_RATES.filter((rate) => rate >= 1);
+  return rates.find((rate) => toSeconds(to) - toSeconds(from) <= rate * MAX_PLAYBACK_SECONDS) ?? Math.max(...rates);
 }
 
 /** Plays the runs from the beginning. With reduced motion, it only rewinds them. */
@@ -46,16 +46,16 @@ function useAutoplay({ playhead }: ComparisonResults): void {
 }
 
 /** Lets a presentation remote turn pages: Page Down shows the table, Page Up the stages. */
-function usePageKeys(onTurn: (isTable: boolean) => void): void {
+function usePageKeys(onPageChange: (isTable: boolean) => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== "PageDown" && event.key !== "PageUp") return;
       event.preventDefault();
-      onTurn(event.key === "PageDown");
+      onPageChange(event.key === "PageDown");
     };
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
-  }, [onTurn]);
+  }, [onPageChange]);
 }
 
 interface ProjectorComparisonProps {
@@ -68,27 +68,27 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
   const { order, runs, playhead } = found;
   const columns = useMemo(() => namedColumns(order, runs), [order, runs]);
   const [isTable, setTable] = useState(false);
-  const isOver = useSyncExternalStore(playhead.onPanel, () => playhead.panelAt() >= playhead.span.to);
-  const trouble = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(order, playhead.frames));
+  const isFinished = useSyncExternalStore(playhead.onPanel, () => playhead.panelAt() >= playhead.span.to);
+  const faultText = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(order, playhead.frames));
   const { conclusion, caveat, answer, omitted, waited } = useMemo(() => {
-    const known = completedRuns(columns);
+    const finishedRuns = completedRuns(columns);
     return {
-      conclusion: concludeRuns(known, order),
-      caveat: describeMissingEvidence(known, order),
-      answer: describeWhoLostWhat(known),
-      omitted: describeOmittedActions(order, known),
-      waited: describeBacklogWrites(known, order.from),
+      conclusion: concludeRuns(finishedRuns, order),
+      caveat: describeMissingEvidence(finishedRuns, order),
+      answer: describeWhoLostWhat(finishedRuns),
+      omitted: describeOmittedActions(order, finishedRuns),
+      waited: describeBacklogWrites(finishedRuns, order.from),
     };
   }, [columns, order]);
   const notes = [setUp, ...omitted].join(" ").trim();
-  const question = `${trouble === undefined ? "" : `${trouble} `}Who loses what?`;
+  const question = `${faultText === undefined ? "" : `${faultText} `}Who loses what?`;
   useAutoplay(found);
   usePageKeys(setTable);
   return (
     <div className="compare-class column gap-3 medium">
       {notes === "" ? null : <p>{notes}</p>}
       <p className="compare-answer bold balanced" role="status">
-        {isTable ? conclusion.verdict : (caveat ?? (isOver ? answer : question))}
+        {isTable ? conclusion.verdict : (caveat ?? (isFinished ? answer : question))}
       </p>
       {waited === "" ? null : <p className="quiet">{waited}</p>}
       {isTable ? (
@@ -103,7 +103,7 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
         </>
       )}
       <div>
-        <Button kind={isOver && !isTable ? "main" : undefined} onClick={() => setTable(!isTable)}>
+        <Button kind={isFinished && !isTable ? "main" : undefined} onClick={() => setTable(!isTable)}>
           {isTable ? "Back to the clusters" : "Show the table"}
         </Button>
       </div>

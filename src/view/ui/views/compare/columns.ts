@@ -50,23 +50,25 @@ function readTitle(column: ComparedSettings): string {
   return policy === "any" ? "" : ` with ${policy} reads`;
 }
 
-function differ(texts: readonly string[]): boolean {
+function areDifferent(texts: readonly string[]): boolean {
   return new Set(texts).size > 1;
 }
 
 /** A different title for each column: its mode, with its failover, W and reads if columns differ in them. */
 export function columnTitles(columns: readonly ComparedSettings[]): readonly string[] {
   const titles = columns.map((column) => {
-    const sameMode = columns.filter((other) => other.mode === column.mode && protocolOf(other) === protocolOf(column));
-    const sameKind = columns.filter((other) => kindOfCluster(other) === kindOfCluster(column));
-    const writes = differ(sameMode.map(selectedWriteChoice)) ? ` W=${column.writeQuorum}` : "";
-    const reads = differ(sameKind.map(readTitle)) ? readTitle(column) : "";
+    const sameMode = columns.filter(
+      (otherColumn) => otherColumn.mode === column.mode && protocolOf(otherColumn) === protocolOf(column),
+    );
+    const sameKind = columns.filter((otherColumn) => kindOfCluster(otherColumn) === kindOfCluster(column));
+    const writes = areDifferent(sameMode.map(selectedWriteChoice)) ? ` W=${column.writeQuorum}` : "";
+    const reads = areDifferent(sameKind.map(readTitle)) ? readTitle(column) : "";
     const failover = electsLeader(column) && columns.some(hasController) ? " by election" : "";
     return `${MODE_TITLES[column.mode]}${failover}${writes}${reads}`;
   });
   return titles.map((title, position) => {
-    const before = titles.slice(0, position).filter((other) => other === title).length;
-    return before === 0 ? title : `${title} #${before + 1}`;
+    const duplicateCount = titles.slice(0, position).filter((otherTitle) => otherTitle === title).length;
+    return duplicateCount === 0 ? title : `${title} #${duplicateCount + 1}`;
   });
 }
 
@@ -76,13 +78,13 @@ export function suggestNextColumn(columns: readonly ComparedSettings[], cluster:
   const majority = defaultQuorumSize(replicaCount);
   const quorum = { ...comparedSettingsOf(cluster), mode: "quorum" } as const;
   const policies: readonly ReadPolicy[] = ["linearizable", "leader", "session", "bounded", "any", "monotonic"];
-  const offered: readonly ComparedSettings[] = [
+  const candidates: readonly ComparedSettings[] = [
     { ...quorum, writeQuorum: majority, readPolicy: "quorum", readQuorum: replicaCount + 1 - majority },
     ...policies.map((readPolicy) => ({ ...quorum, readPolicy })),
     ...rangeFromOne(replicaCount).map((writeQuorum) => ({ ...quorum, writeQuorum })),
   ];
   const keyOf = (column: ComparedSettings) =>
     `${protocolOf(column)} ${selectedWriteChoice(column)} ${selectedReadChoice(column)}`;
-  const taken = new Set(columns.map(keyOf));
-  return offered.find((column) => !taken.has(keyOf(column))) ?? quorum;
+  const takenKeys = new Set(columns.map(keyOf));
+  return candidates.find((column) => !takenKeys.has(keyOf(column))) ?? quorum;
 }

@@ -49,11 +49,11 @@ type MetricOptions = Pick<ComparisonMetric, "isLoss" | "shown" | "measure">;
 function defineMetric<Value extends number | null>(
   name: string,
   key: string,
-  words: (value: Value) => string,
+  format: (value: Value) => string,
   value: (run: RunMeasures) => Value,
   options: MetricOptions = {},
 ): ComparisonMetric {
-  return { name, key, value, words: (run) => words(value(run)), ...options };
+  return { name, key, value, words: (run) => format(value(run)), ...options };
 }
 
 /** Defines a count that is displayed with its total, as in "3 of 100". */
@@ -220,7 +220,7 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
 
 /** The metrics with the given keys, in that order. */
 export function selectComparisonMetrics(keys: readonly string[]): readonly ComparisonMetric[] {
-  return keys.flatMap((wanted) => COMPARISON_METRICS.filter(({ key }) => key === wanted));
+  return keys.flatMap((wantedKey) => COMPARISON_METRICS.filter(({ key }) => key === wantedKey));
 }
 
 /** Shown below the table. */

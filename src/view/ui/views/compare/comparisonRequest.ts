@@ -54,13 +54,13 @@ export interface OpenRun {
 }
 
 /** How long before the first fault or difference a comparison starts, so that the user first sees the runs agree. */
-const LEAD_IN = seconds(1);
+const LEAD_IN_TIME = seconds(1);
 /** How long a comparison continues at least after the last fault or repair, for timeouts and recovery to show. */
-const AFTERMATH = seconds(10);
+const MIN_TIME_AFTER_FAULT = seconds(10);
 /** Limits the work that merely opening Compare starts. The user can choose a longer duration. */
 const MAX_DEFAULT_FAULT_SPAN = seconds(300);
 
-function findStart(
+function findStartTime(
   { inputs, at, cluster: { controller } }: OpenRun,
   basis: Exclude<ComparisonBasis, "branches">,
 ): Micros {
@@ -68,7 +68,7 @@ function findStart(
   const faults = basis === "faults" ? findFaultPeriod(inputs) : undefined;
   // A leader that changes its in-sync set once in each loop needs that long to adopt a column's mode.
   const loop = controller?.inSyncChanges === "nextLoop" ? controller.pingInterval : ZERO;
-  return faults === undefined ? ZERO : later(ZERO, micros(faults.from - LEAD_IN - loop));
+  return faults === undefined ? ZERO : later(ZERO, micros(faults.from - LEAD_IN_TIME - loop));
 }
 
 function findSpanCovering(length: Micros): SpanChoice {
@@ -80,7 +80,9 @@ export function defaultComparisonSpan(open: OpenRun, basis: ComparisonBasis): Sp
   if (basis === "beginning") return findSpanCovering(later(open.end, seconds(MIN_FULL_SPAN_SECONDS)));
   const faults = basis === "faults" ? findFaultPeriod(open.inputs) : undefined;
   const length =
-    faults === undefined ? DEFAULT_COMPARISON_SPAN : between(findStart(open, "faults"), after(faults.to, AFTERMATH));
+    faults === undefined
+      ? DEFAULT_COMPARISON_SPAN
+      : between(findStartTime(open, "faults"), after(faults.to, MIN_TIME_AFTER_FAULT));
   return findSpanCovering(earlier(extendByFailover(length, open.cluster), MAX_DEFAULT_FAULT_SPAN));
 }
 
@@ -91,16 +93,17 @@ export function buildSettingsComparison(
   basis: Exclude<ComparisonBasis, "branches">,
   span: SpanChoice,
 ): ComparisonRequest {
-  const from = findStart(open, basis);
+  const from = findStartTime(open, basis);
   const since = basis !== "here" && from === ZERO ? "beginning" : "here";
   return { kind: "settings", columns, inputs: open.inputs, since, from, to: after(from, seconds(Number(span))) };
 }
 
 /** The time of the first command that differs between two runs, or undefined if none does. */
-export function findDivergenceTime(one: RunInputs, other: RunInputs): Micros | undefined {
-  const [longer, shorter] = [one.commands, other.commands].sort((a, b) => b.length - a.length);
-  const parted = longer?.findIndex((command, at) => JSON.stringify(command) !== JSON.stringify(shorter?.[at])) ?? -1;
-  const [a, b] = [longer?.[parted], shorter?.[parted]];
+export function findDivergenceTime(inputs: RunInputs, otherInputs: RunInputs): Micros | undefined {
+  const [longer, shorter] = [inputs.commands, otherInputs.commands].sort((a, b) => b.length - a.length);
+  const divergenceIndex =
+    longer?.findIndex((command, index) => JSON.stringify(command) !== JSON.stringify(shorter?.[index])) ?? -1;
+  const [a, b] = [longer?.[divergenceIndex], shorter?.[divergenceIndex]];
   return a && earlier(a.at, b?.at ?? a.at);
 }
 
@@ -111,8 +114,8 @@ export function buildBranchComparison(
   branch: Branch,
   span: SpanChoice,
 ): ComparisonRequest {
-  const parting = findDivergenceTime(open.inputs, branch.inputs) ?? ZERO;
-  const from = later(ZERO, micros(parting - LEAD_IN));
+  const divergedAt = findDivergenceTime(open.inputs, branch.inputs) ?? ZERO;
+  const from = later(ZERO, micros(divergedAt - LEAD_IN_TIME));
   return {
     kind: "runs",
     runs: [

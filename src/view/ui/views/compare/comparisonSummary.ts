@@ -26,37 +26,38 @@ import type { NamedRun } from "./runNames.ts";
 /** Says how many acknowledged writes each run lost. */
 export function summarizeLostWrites(runs: readonly NamedRun[]): string {
   const losers = runs.filter(({ run }) => run.measures.lost > 0);
-  const [first, ...more] = losers;
+  const [first, ...otherLosers] = losers;
   if (first === undefined) return "No cluster lost an acknowledged write.";
-  const others = runs.filter((run) => !losers.includes(run));
-  const [other] = others;
-  const none = other === undefined ? [] : [`${others.length === 1 ? other.title : "the others"} none`];
-  const counts = more.map(({ title, run }) => `${title} ${formatCount(run.measures.lost)}`);
-  return `${first.title} lost ${formatWriteCount(first.run.measures.lost, "acknowledged")}${[...counts, ...none].map((part) => `, ${part}`).join("")}.`;
+  const losslessRuns = runs.filter((run) => !losers.includes(run));
+  const [firstLossless] = losslessRuns;
+  const losslessParts =
+    firstLossless === undefined ? [] : [`${losslessRuns.length === 1 ? firstLossless.title : "the others"} none`];
+  const counts = otherLosers.map(({ title, run }) => `${title} ${formatCount(run.measures.lost)}`);
+  return `${first.title} lost ${formatWriteCount(first.run.measures.lost, "acknowledged")}${[...counts, ...losslessParts].map((part) => `, ${part}`).join("")}.`;
 }
 
 /** Alternative descriptions of a run's active fault, most specific first. Empty if there is no fault. */
 function describeFaults({ groups, ...frame }: Frame): readonly string[] {
   const replicas = filterVoters(frame.replicas);
-  const down = replicas.filter(({ alive }) => !alive).map(({ replicaId }) => replicaId);
-  if (down.length > 0)
-    return [formatNames(down), capitalize(formatReplicaCount(down.length))].map(
-      (who) => `${who} ${isOrAre(down)} down.`,
+  const downIds = replicas.filter(({ alive }) => !alive).map(({ replicaId }) => replicaId);
+  if (downIds.length > 0)
+    return [formatNames(downIds), capitalize(formatReplicaCount(downIds.length))].map(
+      (names) => `${names} ${isOrAre(downIds)} down.`,
     );
   const condition = frame.controller === undefined ? "up" : conditionOf(frame.controller);
   if (condition !== "up") return [`The controller ${describeControllerFault(condition)}.`];
-  const named = new Set(groups.flat());
-  const rest = replicas.map(({ replicaId }) => replicaId).filter((id) => !named.has(id));
-  const [side = [], other = [], ...more] = [...groups, rest]
+  const listed = new Set(groups.flat());
+  const rest = replicas.map(({ replicaId }) => replicaId).filter((id) => !listed.has(id));
+  const [side = [], otherSide = [], ...furtherSides] = [...groups, rest]
     .filter((members) => replicasOf(members).length > 0)
     .sort((a, b) => replicasOf(a).length - replicasOf(b).length);
-  const cutOff = replicasOf(side);
-  if (other.length === 0) return frame.controller?.connected.length === 0 ? ["The controller is isolated."] : [];
+  const isolatedIds = replicasOf(side);
+  if (otherSide.length === 0) return frame.controller?.connected.length === 0 ? ["The controller is isolated."] : [];
   // Name the isolated side only if there are exactly two sides and one is smaller.
-  if (more.length > 0 || cutOff.length === replicasOf(other).length) return [PARTITION_TEXT];
-  const shops = side.filter(isClient).length;
-  const withShop = shops === 0 ? "" : shops === 1 ? " with a client" : " with clients";
-  return [`${formatNames(cutOff)} ${isOrAre(cutOff)} isolated${withShop}.`, PARTITION_TEXT];
+  if (furtherSides.length > 0 || isolatedIds.length === replicasOf(otherSide).length) return [PARTITION_TEXT];
+  const clientCount = side.filter(isClient).length;
+  const clientSuffix = clientCount === 0 ? "" : clientCount === 1 ? " with a client" : " with clients";
+  return [`${formatNames(isolatedIds)} ${isOrAre(isolatedIds)} isolated${clientSuffix}.`, PARTITION_TEXT];
 }
 
 const PARTITION_TEXT = "The network is partitioned.";
@@ -66,20 +67,20 @@ function replicasOf(side: readonly Address[]): readonly Address[] {
 }
 
 /** The most exact sentence about faults that is true of all compared runs; undefined if there is nothing to say. */
-export function describeSharedFault(order: ComparisonRequest, pictures: PerColumn<Frame>): string | undefined {
+export function describeSharedFault(request: ComparisonRequest, pictures: PerColumn<Frame>): string | undefined {
   const frames = pictures.filter((frame) => frame !== undefined);
-  const [first = [], ...others] = frames.map(describeFaults);
-  const shared = first.find((words) => others.every((known) => known.includes(words)));
-  if (shared !== undefined) return shared;
-  if ([first, ...others].some(({ length }) => length > 0)) return "The faults differ between clusters.";
-  const now = frames[0]?.virtualNow ?? order.from;
-  const isBack =
-    order.kind === "settings" &&
-    order.inputs.commands.some(({ at, command }) => {
+  const [first = [], ...otherFaults] = frames.map(describeFaults);
+  const sharedFault = first.find((text) => otherFaults.every((faults) => faults.includes(text)));
+  if (sharedFault !== undefined) return sharedFault;
+  if ([first, ...otherFaults].some(({ length }) => length > 0)) return "The faults differ between clusters.";
+  const now = frames[0]?.virtualNow ?? request.from;
+  const isRecovered =
+    request.kind === "settings" &&
+    request.inputs.commands.some(({ at, command }) => {
       const { kind } = command.kind === "aimed" ? command.verb : command;
-      return kind === "restart" && at >= order.from && at <= now;
+      return kind === "restart" && at >= request.from && at <= now;
     });
-  return isBack ? "All replicas are up." : undefined;
+  return isRecovered ? "All replicas are up." : undefined;
 }
 
 /** A write that had already waited this long when the comparison began is worth a note. */
@@ -92,16 +93,18 @@ function acknowledgedBacklog({ points }: ComparedRun, from: Micros): boolean {
 
 /** Names the runs that acknowledged writes sent well before the comparison began. Empty if none did. */
 export function describeBacklogWrites(runs: readonly NamedRun[], from: Micros): string {
-  const savers = runs.filter(({ run }) => acknowledgedBacklog(run, from)).map(({ title }) => title);
-  return savers.length === 0 ? "" : `${formatList(savers)} also acknowledged writes that clients had sent earlier.`;
+  const runTitles = runs.filter(({ run }) => acknowledgedBacklog(run, from)).map(({ title }) => title);
+  return runTitles.length === 0
+    ? ""
+    : `${formatList(runTitles)} also acknowledged writes that clients had sent earlier.`;
 }
 
 /** Describes the faults and losses that the open run already has when a comparison starts at the playhead. */
 export function describeStartingState(frame: Frame): readonly string[] {
   const [fault] = describeFaults(frame);
-  const past = fault?.replace(" is ", " was ").replace(" are ", " were ").replace(/^The /, "the ");
+  const pastTense = fault?.replace(" is ", " was ").replace(" are ", " were ").replace(/^The /, "the ");
   return [
-    ...(past === undefined ? [] : [`The comparison began while ${past}`]),
+    ...(pastTense === undefined ? [] : [`The comparison began while ${pastTense}`]),
     ...(frame.doomedWrites > 0 ? ["Writes lost before then are not counted."] : []),
   ];
 }
@@ -136,26 +139,26 @@ function toComparedCase({ title, run: { settings, voters, inputs, measures } }: 
 /** Requests from before the period count if they had an outcome in it. */
 function isIdle({ run: { measures } }: NamedRun): boolean {
   const { clients, acknowledged, answers, failed, unknown, lost, discarded, missing } = measures;
-  const sent = clients.writes.requests + clients.reads.requests + clients.searches.requests;
-  return [sent, acknowledged, answers, failed, unknown, lost, discarded, missing].every((count) => !count);
+  const requestCount = clients.writes.requests + clients.reads.requests + clients.searches.requests;
+  return [requestCount, acknowledged, answers, failed, unknown, lost, discarded, missing].every((count) => !count);
 }
 
 /** Replaces the verdict if there are no requests, or no fault, without which the least durable mode always wins. */
-export function describeMissingEvidence(runs: readonly NamedRun[], order: ComparisonRequest): string | undefined {
+export function describeMissingEvidence(runs: readonly NamedRun[], request: ComparisonRequest): string | undefined {
   if (runs.length > 0 && runs.every(isIdle))
     return "No requests were sent in this period. To get some, turn on “Other traffic” in the Write panel before you cause a failure.";
-  if (includesFault(order)) return undefined;
-  const subject = order.kind === "runs" ? "Neither branch has a failure" : "Your run has no failure";
+  if (includesFault(request)) return undefined;
+  const subject = request.kind === "runs" ? "Neither branch has a failure" : "Your run has no failure";
   return `${subject} in this period, so this shows what replication costs, but not what it protects.`;
 }
 
 /** The conclusion about the compared runs, which agrees with the numbers in the table. */
-export function concludeRuns(runs: readonly NamedRun[], order: ComparisonRequest): Conclusion {
-  const differInMode = new Set(runs.map(({ run }) => run.settings.mode)).size === runs.length;
-  const noun = order.kind === "runs" ? "branch" : differInMode ? "mode" : "configuration";
+export function concludeRuns(runs: readonly NamedRun[], request: ComparisonRequest): Conclusion {
+  const doModesDiffer = new Set(runs.map(({ run }) => run.settings.mode)).size === runs.length;
+  const noun = request.kind === "runs" ? "branch" : doModesDiffer ? "mode" : "configuration";
   const cases = runs.map(toComparedCase);
   const { verdict, findings } = concludeComparison(cases, { noun, scope: "in this period", isBesideTable: true });
-  return { verdict: describeMissingEvidence(runs, order) ?? verdict, findings };
+  return { verdict: describeMissingEvidence(runs, request) ?? verdict, findings };
 }
 
 /**
@@ -168,9 +171,9 @@ export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof 
     findTradeOffs(cases).differences.map(({ measure, best, flattered }) => [
       measure.key,
       best
-        .filter((one) => measure.concern !== "Durability" || !acknowledgedNothing(one))
-        .filter((one) => !flattered.includes(one))
-        .map((one) => cases.indexOf(one)),
+        .filter((candidate) => measure.concern !== "Durability" || !acknowledgedNothing(candidate))
+        .filter((candidate) => !flattered.includes(candidate))
+        .map((entry) => cases.indexOf(entry)),
     ]),
   );
 }
@@ -178,19 +181,24 @@ export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof 
 /** Answers "Who loses what?" with the lost writes, and with what a count of zero would hide. */
 export function describeWhoLostWhat(runs: readonly NamedRun[]): string {
   const cases = runs.map(toComparedCase);
-  const [idle, discarding] = [cases.filter(acknowledgedNothing), cases.filter(({ discarded }) => discarded > 0)];
-  const listNames = (some: readonly ComparedCase[]): string => formatList(some.map(({ name }) => name));
+  const [idleCases, discardingCases] = [
+    cases.filter(acknowledgedNothing),
+    cases.filter(({ discarded }) => discarded > 0),
+  ];
+  const listNames = (list: readonly ComparedCase[]): string => formatList(list.map(({ name }) => name));
   const sentences = [summarizeLostWrites(runs)];
-  const recovering = cases.filter(({ recovered }) => recovered > 0);
-  if (recovering.length > 0) sentences.push(`${listNames(recovering)} recovered lost writes from a backup.`);
-  if (discarding.length > 0) sentences.push(`${listNames(discarding)} discarded writes in a restore.`);
+  const recoveringCases = cases.filter(({ recovered }) => recovered > 0);
+  if (recoveringCases.length > 0) sentences.push(`${listNames(recoveringCases)} recovered lost writes from a backup.`);
+  if (discardingCases.length > 0) sentences.push(`${listNames(discardingCases)} discarded writes in a restore.`);
   const outage = findTradeOffs(cases).differences.find(({ measure }) => measure.key === "writeOutage");
-  if (idle.length > 0) sentences.push(`${listNames(idle)} acknowledged no writes at all.`);
+  if (idleCases.length > 0) sentences.push(`${listNames(idleCases)} acknowledged no writes at all.`);
   else if (outage !== undefined) {
     const { exceeds, format } = outage.measure;
     const longest = Math.max(...outage.behind.map(({ writeOutage }) => writeOutage));
-    const worst = outage.behind.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
-    sentences.push(`${listNames(worst)} had a write outage of ${worst.length > 1 ? "up to " : ""}${format(longest)}.`);
+    const worstCases = outage.behind.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
+    sentences.push(
+      `${listNames(worstCases)} had a write outage of ${worstCases.length > 1 ? "up to " : ""}${format(longest)}.`,
+    );
   }
   return sentences.join(" ");
 }

@@ -28,8 +28,8 @@ const LAST_KEYS: readonly string[] = [
   ...["reads_and_searches_skipped", "longest_write_outage_seconds", "longest_read_outage_seconds"],
   ...["longest_search_outage_seconds", "writes_recovered", "writes_stalled", "reads_and_searches_stalled"],
 ];
-const early = selectComparisonMetrics(FIRST_KEYS);
-const late = selectComparisonMetrics(MIDDLE_KEYS);
+const firstMetrics = selectComparisonMetrics(FIRST_KEYS);
+const middleMetrics = selectComparisonMetrics(MIDDLE_KEYS);
 const last = selectComparisonMetrics(LAST_KEYS);
 
 /** The table as CSV, with a line for each run and a column for each measure. A missing value is empty. */
@@ -39,17 +39,17 @@ export function tableAsCsv(runs: readonly NamedRun[], { from, to }: ComparedSpan
     "run",
     "from_s",
     "to_s",
-    ...keysOf(early),
+    ...keysOf(firstMetrics),
     "run_hash",
-    ...keysOf(late),
+    ...keysOf(middleMetrics),
     ...keysOf(EXPORTED_SETTINGS),
     ...keysOf(last),
   ];
   const lines = runs.map(({ title, run }) => [
     ...[title, toSeconds(from), toSeconds(to)],
-    ...early.map(({ value }) => value(run.measures)),
+    ...firstMetrics.map(({ value }) => value(run.measures)),
     run.runHash,
-    ...late.map(({ value }) => value(run.measures)),
+    ...middleMetrics.map(({ value }) => value(run.measures)),
     ...EXPORTED_SETTINGS.map(({ value }) => value(run.settings)),
     ...last.map(({ value }) => value(run.measures)),
   ]);
@@ -72,14 +72,14 @@ function formatRunLinks(runs: readonly NamedRun[], span: ComparedSpan, page: str
  */
 export function tableAsMarkdown(
   runs: readonly NamedRun[],
-  order: ComparisonRequest,
+  request: ComparisonRequest,
   notes: string,
   page: string,
 ): string {
-  const { from, to } = order;
-  const conclusion = concludeRuns(runs, order);
+  const { from, to } = request;
+  const conclusion = concludeRuns(runs, request);
   const findings = formatFindings(conclusion).map((finding) => `- ${finding}`);
-  const paragraphs = [notes, conclusion.verdict, findings.join("\n"), formatRunLinks(runs, order, page)];
+  const paragraphs = [notes, conclusion.verdict, findings.join("\n"), formatRunLinks(runs, request, page)];
   const header = [`Virtual seconds ${toSeconds(from)} to ${toSeconds(to)}`, ...runs.map(({ title }) => title)];
   const rows = [
     ...COMPARISON_METRICS.map(({ name, words }) => [name, ...runs.map(({ run }) => words(run.measures))]),

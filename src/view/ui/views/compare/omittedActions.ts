@@ -13,15 +13,15 @@ import type { NamedRun } from "./runNames.ts";
 const MAX_LISTED_TIMES = 3;
 
 function listTimes(actions: readonly { readonly at: Micros }[]): string {
-  const times = [...new Set(actions.map(({ at }) => formatClock(at)))];
-  if (times.length <= MAX_LISTED_TIMES) return formatList(times);
-  return `${times[0]} and ${formatCount(times.length - 1)} later times`;
+  const timeTexts = [...new Set(actions.map(({ at }) => formatClock(at)))];
+  if (timeTexts.length <= MAX_LISTED_TIMES) return formatList(timeTexts);
+  return `${timeTexts[0]} and ${formatCount(timeTexts.length - 1)} later times`;
 }
 
-function describeRemovedSettings(order: ComparisonRequest): readonly string[] {
-  if (order.kind !== "settings") return [];
-  const removed = order.inputs.commands.filter(
-    (timed) => timed.at > order.from && timed.at <= order.to && changesComparedSetting(timed),
+function describeRemovedSettings(request: ComparisonRequest): readonly string[] {
+  if (request.kind !== "settings") return [];
+  const removed = request.inputs.commands.filter(
+    (entry) => entry.at > request.from && entry.at <= request.to && changesComparedSetting(entry),
   );
   return removed.length === 0
     ? []
@@ -29,12 +29,12 @@ function describeRemovedSettings(order: ComparisonRequest): readonly string[] {
 }
 
 /** Apart from their protocol, these columns differ from the open run in ways that would otherwise flatter them. */
-function describeColumnsWithoutController(order: ComparisonRequest): readonly string[] {
-  if (order.kind !== "settings") return [];
-  const { columns, inputs } = order;
+function describeColumnsWithoutController(request: ComparisonRequest): readonly string[] {
+  if (request.kind !== "settings") return [];
+  const { columns, inputs } = request;
   const { controller, electionTimeout, refreshInterval = 0 } = inputs.config.cluster;
   const notes: string[] = [];
-  const dropped = inputs.commands.filter((timed) => timed.at <= order.to && concernsOnlyController(timed));
+  const dropped = inputs.commands.filter((entry) => entry.at <= request.to && concernsOnlyController(entry));
   if (dropped.length > 0 && !columns.every(hasController))
     notes.push(`Columns without a controller leave out what happens to it at ${listTimes(dropped)}.`);
   if (controller !== undefined && columns.some(electsLeader))
@@ -46,7 +46,7 @@ function describeColumnsWithoutController(order: ComparisonRequest): readonly st
 }
 
 /** One sentence for each reason, which names the columns that it concerns. */
-export function describeOmittedActions(order: ComparisonRequest, runs: readonly NamedRun[]): readonly string[] {
+export function describeOmittedActions(request: ComparisonRequest, runs: readonly NamedRun[]): readonly string[] {
   const notes = runs.flatMap(({ title, run }) =>
     groupBy(run.ignored, ({ command, reason }) => `${nameAction(command)} ${reason}`).map((actions) => ({
       title,
@@ -54,10 +54,10 @@ export function describeOmittedActions(order: ComparisonRequest, runs: readonly 
     })),
   );
   return [
-    ...describeRemovedSettings(order),
-    ...describeColumnsWithoutController(order),
+    ...describeRemovedSettings(request),
+    ...describeColumnsWithoutController(request),
     ...groupBy(notes, ({ text }) => text).map(
-      (same) => `${formatList(same.map(({ title }) => title))} ${same[0].text}`,
+      (group) => `${formatList(group.map(({ title }) => title))} ${group[0].text}`,
     ),
   ];
 }

@@ -48,10 +48,10 @@ function isRepair({ command, ends }: TimedCommand): boolean {
 }
 
 function listFaults({ commands }: RunInputs): readonly { readonly at: Micros; readonly name: string }[] {
-  return commands.flatMap((timed) => {
-    const { at, command } = timed;
+  return commands.flatMap((entry) => {
+    const { at, command } = entry;
     const name = FAULT_NAMES[kindOf(command)];
-    return name === undefined || isRepair(timed) ? [] : [{ at, name }];
+    return name === undefined || isRepair(entry) ? [] : [{ at, name }];
   });
 }
 
@@ -64,25 +64,27 @@ export function findFaultPeriod(inputs: RunInputs): ComparedSpan | undefined {
 }
 
 /** True if a compared run has a fault before the comparison ends. An earlier fault counts, since it may still last. */
-export function includesFault(order: ComparisonRequest): boolean {
-  const runs = order.kind === "runs" ? order.runs : [order];
-  return runs.some(({ inputs }) => listFaults(inputs).some(({ at }) => at <= order.to));
+export function includesFault(request: ComparisonRequest): boolean {
+  const runs = request.kind === "runs" ? request.runs : [request];
+  return runs.some(({ inputs }) => listFaults(inputs).some(({ at }) => at <= request.to));
 }
 
 /** Names the faults within the span, and says if the comparison ends before others. */
 export function describeOwnFaults(inputs: RunInputs, { from, to }: ComparedSpan): readonly string[] {
   const faults = listFaults(inputs);
   // Both directions of a link, or several replicas, can fail at one instant.
-  const all = groupBy(
+  const groups = groupBy(
     faults.filter(({ at }) => at >= from && at <= to),
     ({ at, name }) => `${name} at ${formatClock(at)}`,
   );
-  const named = all
+  const faultTexts = groups
     .slice(0, MAX_NAMED_FAULTS)
     .map(({ 0: { at, name }, length }) => `${name}${length === 1 ? "" : ` (×${length})`} at ${formatClock(at)}`);
-  const more = all.length > named.length ? [`${formatCount(all.length - named.length)} more`] : [];
+  const moreText = groups.length > faultTexts.length ? [`${formatCount(groups.length - faultTexts.length)} more`] : [];
   return [
-    ...(all.length === 0 ? [] : [`Each cluster repeats your run, with ${formatList([...named, ...more])}.`]),
+    ...(groups.length === 0
+      ? []
+      : [`Each cluster repeats your run, with ${formatList([...faultTexts, ...moreText])}.`]),
     ...(faults.some(({ at }) => at > to) ? ["Your run has faults after this period, which are not compared."] : []),
   ];
 }

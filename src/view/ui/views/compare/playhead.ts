@@ -19,10 +19,10 @@ export interface PlayheadOptions {
 type Listener = () => void;
 
 /** Creates a subscribe function for a listener set. Subscribing returns an unsubscribe function. */
-function createSubscribe(all: Set<Listener>) {
+function createSubscribe(listeners: Set<Listener>) {
   return (listener: Listener): (() => void) => {
-    all.add(listener);
-    return () => all.delete(listener);
+    listeners.add(listener);
+    return () => listeners.delete(listener);
   };
 }
 
@@ -116,9 +116,9 @@ export class Playhead {
 
   #paintNext(): void {
     this.#paint = requestAnimationFrame((now) => {
-      const passed = Math.max(0, now - this.#lastTick);
+      const elapsedMs = Math.max(0, now - this.#lastTick);
       this.#lastTick = now;
-      this.#move(this.#at + passed * 1_000 * this.#rate);
+      this.#move(this.#at + elapsedMs * 1_000 * this.#rate);
       if (this.#at >= this.#options.span.to) this.pause();
       else this.#paintNext();
     });

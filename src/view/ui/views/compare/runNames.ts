@@ -15,8 +15,8 @@ export interface NamedColumn {
 }
 
 /** The columns of a comparison with their titles, which describe their settings or are names of branches. */
-export function namedColumns(order: ComparisonRequest, runs: PerColumn<ComparedRun>): readonly NamedColumn[] {
-  const titles = order.kind === "settings" ? columnTitles(order.columns) : order.runs.map(({ name }) => name);
+export function namedColumns(request: ComparisonRequest, runs: PerColumn<ComparedRun>): readonly NamedColumn[] {
+  const titles = request.kind === "settings" ? columnTitles(request.columns) : request.runs.map(({ name }) => name);
   return titles.map((title, position) => ({ title, run: runs[position] }));
 }
 

@@ -35,15 +35,17 @@ const ARIA_LABEL_INTERVAL_MS = 500;
 
 /** The state of all replicas in words, such as "r1 leads term 2, r2 follows and r3 is down". */
 function describeReplicas(frame: Frame): string {
-  const words = withCurrentMembers(frame).replicas.map(({ replicaId, alive, status, peer, membership }) => {
-    const who = nameOf(replicaId);
-    if (membership === "removed") return `${who} was removed`;
-    if (!alive) return `${who} is down`;
-    if (peer !== undefined) return `${who} is missing ${peer.lacks === 0 ? "nothing" : plural(peer.lacks, "item")}`;
-    if (status.role === "leader") return `${who} is leader in term ${status.currentTerm}`;
-    return status.role === "follower" ? `${who} is a follower` : `${who} is a candidate`;
+  const descriptions = withCurrentMembers(frame).replicas.map(({ replicaId, alive, status, peer, membership }) => {
+    const name = nameOf(replicaId);
+    if (membership === "removed") return `${name} was removed`;
+    if (!alive) return `${name} is down`;
+    if (peer !== undefined) return `${name} is missing ${peer.lacks === 0 ? "nothing" : plural(peer.lacks, "item")}`;
+    if (status.role === "leader") return `${name} is leader in term ${status.currentTerm}`;
+    return status.role === "follower" ? `${name} is a follower` : `${name} is a candidate`;
   });
-  return frame.controller ? `${formatList(words)}; ${describeController(frame.controller)}` : formatList(words);
+  return frame.controller
+    ? `${formatList(descriptions)}; ${describeController(frame.controller)}`
+    : formatList(descriptions);
 }
 
 /**
@@ -64,10 +66,10 @@ export class SmallStage {
   /** Covers the empty stage until its first frame is drawn. */
   readonly #placeholder = document.createElement("p");
   #frame: Frame | undefined;
-  #namedAt = Number.NEGATIVE_INFINITY;
+  #nameUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(place: HTMLElement, title: string) {
-    this.#container = place;
+  constructor(container: HTMLElement, title: string) {
+    this.#container = container;
     this.#title = title;
     const stage = document.createElement("div");
     stage.className = "stage";
@@ -81,7 +83,7 @@ export class SmallStage {
     stage.append(surface, canvas);
     this.#placeholder.className = "compare-placeholder cover note";
     this.#placeholder.textContent = "Computing this run…";
-    place.replaceChildren(stage, this.#placeholder);
+    container.replaceChildren(stage, this.#placeholder);
     this.#figure = new ClusterFigure(surface, canvas, LAZY_STAGE_FEATURES);
     this.#stage = stage;
     this.#surface = new CanvasSurface(stage, () => this.#draw(), { usual: FALLBACK_SIZE, mostResolution: 2 });
@@ -93,8 +95,8 @@ export class SmallStage {
     this.#draw();
     this.#placeholder.remove();
     const now = performance.now();
-    if (frame.playing && now - this.#namedAt < ARIA_LABEL_INTERVAL_MS) return;
-    this.#namedAt = now;
+    if (frame.playing && now - this.#nameUpdatedAt < ARIA_LABEL_INTERVAL_MS) return;
+    this.#nameUpdatedAt = now;
     this.#container.setAttribute("aria-label", `${this.#title}: ${describeReplicas(frame)}`);
   }
 

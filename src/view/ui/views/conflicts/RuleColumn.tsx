@@ -43,14 +43,14 @@ function Row({
   readonly compared: ConflictContext;
 }) {
   const { place, payload, text, isByChance } = row;
-  const isGone = place === undefined;
-  const look = isGone ? "marked lost strong" : text === undefined ? "quiet" : "frame raised strong";
-  const Name = isGone ? "del" : "span";
+  const isMissing = place === undefined;
+  const className = isMissing ? "marked lost strong" : text === undefined ? "quiet" : "frame raised strong";
+  const Name = isMissing ? "del" : "span";
   return (
     <li
-      className={`row round pad-x-2 ${look}`}
-      data-mark={isGone ? "lost" : undefined}
-      data-absent={isGone ? "" : undefined}
+      className={`row round pad-x-2 ${className}`}
+      data-mark={isMissing ? "lost" : undefined}
+      data-absent={isMissing ? "" : undefined}
     >
       {place ?? <X size="1em" strokeWidth={3} aria-hidden="true" />}
       <VersionIcon payload={payload} hues={text === undefined ? [] : text === "mix" ? hues : [hues[text] ?? 0]} />
@@ -65,17 +65,17 @@ function Row({
 function Answers({ outcome, compared }: { readonly outcome: RuleOutcome; readonly compared: ConflictContext }) {
   const { conflict, sides } = compared;
   const payloads = conflict.texts.map(({ payload }) => payload);
-  return payloads.map((payload, at) => {
-    const words = stripSharedSentences(payload, payloads);
+  return payloads.map((payload, index) => {
+    const text = stripSharedSentences(payload, payloads);
     return (
-      <div key={sides[at]} className="rule-search column grow">
+      <div key={sides[index]} className="rule-search column grow">
         <p className="row quiet" title={getPayloadText(payload)}>
           <Search size={15} aria-hidden="true" />
-          <span className="only-read">{sides[at]}’s customers search for </span>
-          <span className="one-line">{words}</span>
+          <span className="only-read">{sides[index]}’s customers search for </span>
+          <span className="one-line">{text}</span>
         </p>
         <ol className="rows one-column gap-1 grow digits">
-          {selectResultRows(conflict, outcome, at).map((row) => (
+          {selectResultRows(conflict, outcome, index).map((row) => (
             <Row key={row.place ?? "gone"} row={row} compared={compared} />
           ))}
         </ol>
@@ -89,14 +89,14 @@ function Prices({ outcome, compared }: { readonly outcome: RuleOutcome; readonly
   const { conflict, sides, hues, prices } = compared;
   return (
     <ul className="rows one-column gap-1 digits">
-      {conflict.texts.map(({ payload }, at) => {
-        const isKept = outcome.shown.some((item) => findConflictTextIndex(conflict, item) === at);
+      {conflict.texts.map(({ payload }, index) => {
+        const isKept = outcome.shown.some((item) => findConflictTextIndex(conflict, item) === index);
         const Price = isKept ? "span" : "del";
         return (
-          <li key={prices?.[at]} className={`row round pad-x-2 pad-y-2 ${isKept ? "frame raised strong" : "quiet"}`}>
-            <VersionIcon payload={payload} hues={[hues[at] ?? 0]} />
-            <Price className="large grow">{prices?.[at]}</Price>
-            <span className="small plain fixed">from {sides[at]}</span>
+          <li key={prices?.[index]} className={`row round pad-x-2 pad-y-2 ${isKept ? "frame raised strong" : "quiet"}`}>
+            <VersionIcon payload={payload} hues={[hues[index] ?? 0]} />
+            <Price className="large grow">{prices?.[index]}</Price>
+            <span className="small plain fixed">from {sides[index]}</span>
           </li>
         );
       })}
@@ -116,9 +116,9 @@ function SameModel({
   return (
     <div className="gap-4 rows starts">
       <ul className="rows one-column gap-1 wide">
-        {conflict.texts.map((text, at) => (
-          <li key={sides[at]} className="row frame raised strong pad-x-2">
-            <VersionIcon payload={text.payload} hues={[hues[at] ?? 0]} />
+        {conflict.texts.map((text, index) => (
+          <li key={sides[index]} className="row frame raised strong pad-x-2">
+            <VersionIcon payload={text.payload} hues={[hues[index] ?? 0]} />
             <span className="one-line grow narrow">{text.payload.name}</span>
             <span className="small plain fixed">{describeEmbeddingModel(text, workload)}</span>
           </li>
@@ -150,14 +150,16 @@ export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNe
   const { conflict, sides, prices, asked } = compared;
   const { rule, own, isMixed } = outcome;
   // Mention the user's search only if it finds the item under at least one rule.
-  const isRelated = conflict.outcomes.some((one) => findRankInAnswer(one.own ?? [], conflict.id) !== undefined);
+  const isRelated = conflict.outcomes.some(
+    (candidate) => findRankInAnswer(candidate.own ?? [], conflict.id) !== undefined,
+  );
   const isSame = prices === undefined && rule === "newestModel" && !decidesByModel(conflict);
   const Results = prices === undefined ? Answers : Prices;
-  const ending =
+  const conclusion =
     prices === undefined
       ? describeRuleOutcome(conflict, outcome, sides)
       : describePriceOutcome(conflict, outcome, prices);
-  const place = own === undefined ? undefined : findRankInAnswer(own, conflict.id);
+  const rank = own === undefined ? undefined : findRankInAnswer(own, conflict.id);
   return (
     <article className="rule ringed box column gap-3 relative pad-y-3 pad-x-3" data-chosen={isChosen ? "" : undefined}>
       <h3 className="rule-title">
@@ -174,10 +176,10 @@ export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNe
       <div className="rule-end">
         {!isRelated || prices || asked === undefined ? null : (
           <p className="small quiet">
-            Your search “{asked}”: {place === undefined ? "not found" : `rank ${place}`}
+            Your search “{asked}”: {rank === undefined ? "not found" : `rank ${rank}`}
           </p>
         )}
-        <p className="large strong balanced">{isSame ? "So the later write wins." : ending}</p>
+        <p className="large strong balanced">{isSame ? "So the later write wins." : conclusion}</p>
         {isMixed ? <p className="small quiet">Searches match a vector that no client wrote.</p> : null}
       </div>
     </article>

@@ -23,46 +23,48 @@ export interface ConflictResultRow {
 export function selectResultRows(
   conflict: ItemConflict,
   outcome: RuleOutcome,
-  at: number,
+  textIndex: number,
 ): readonly ConflictResultRow[] {
-  const answer = outcome.answers[at] ?? [];
-  const rowOf = (found: FoundItem, place: number): ConflictResultRow => ({
-    place: place + 1,
-    payload: found.payload,
-    text: found.id !== conflict.id ? undefined : outcome.isMixed ? "mix" : findConflictTextIndex(conflict, found),
-    isByChance: found.isByChance,
+  const answer = outcome.answers[textIndex] ?? [];
+  const rowOf = (item: FoundItem, rank: number): ConflictResultRow => ({
+    place: rank + 1,
+    payload: item.payload,
+    text: item.id !== conflict.id ? undefined : outcome.isMixed ? "mix" : findConflictTextIndex(conflict, item),
+    isByChance: item.isByChance,
   });
   const rows = answer.map(rowOf);
-  const place = findRankInAnswer(answer, conflict.id);
-  const gone = conflict.texts[at];
+  const rank = findRankInAnswer(answer, conflict.id);
+  const missingText = conflict.texts[textIndex];
   // A surviving version would rank first for its own text, so the placeholder for a missing version goes first.
-  if (place === undefined && gone !== undefined) {
+  if (rank === undefined && missingText !== undefined) {
     return [
-      { place: undefined, payload: gone.payload, text: at, isByChance: false },
+      { place: undefined, payload: missingText.payload, text: textIndex, isByChance: false },
       ...rows.slice(0, MAX_VISIBLE_ROWS - 1),
     ];
   }
-  const far = place === undefined || place <= MAX_VISIBLE_ROWS ? undefined : rows[place - 1];
-  return far === undefined ? rows.slice(0, MAX_VISIBLE_ROWS) : [...rows.slice(0, MAX_VISIBLE_ROWS - 1), far];
+  const distantRow = rank === undefined || rank <= MAX_VISIBLE_ROWS ? undefined : rows[rank - 1];
+  return distantRow === undefined
+    ? rows.slice(0, MAX_VISIBLE_ROWS)
+    : [...rows.slice(0, MAX_VISIBLE_ROWS - 1), distantRow];
 }
 
 /**
  * The text of a product without the first sentences that the other text also has. Editions of a product often begin
  * with the same sentences.
  */
-export function stripSharedSentences(payload: ItemPayload, others: readonly ItemPayload[]): string {
-  const words = getPayloadText(payload);
-  const [other] = others.map(getPayloadText).filter((said) => said !== words);
-  if (other === undefined) return words;
-  let same = 0;
+export function stripSharedSentences(payload: ItemPayload, otherPayloads: readonly ItemPayload[]): string {
+  const text = getPayloadText(payload);
+  const [otherText] = otherPayloads.map(getPayloadText).filter((candidate) => candidate !== text);
+  if (otherText === undefined) return text;
+  let sharedLength = 0;
   for (
-    let at = words.indexOf(". ");
-    at !== -1 && other.startsWith(words.slice(0, at + 2));
-    at = words.indexOf(". ", at + 1)
+    let index = text.indexOf(". ");
+    index !== -1 && otherText.startsWith(text.slice(0, index + 2));
+    index = text.indexOf(". ", index + 1)
   )
-    same = at + 2;
-  const isPart = other.startsWith(`${words}. `) || words === "";
-  return same === 0 || isPart ? words : `… ${words.slice(same)}`;
+    sharedLength = index + 2;
+  const isPrefix = otherText.startsWith(`${text}. `) || text === "";
+  return sharedLength === 0 || isPrefix ? text : `… ${text.slice(sharedLength)}`;
 }
 
 /** The text of an item: a product's description or else its name, the code of a colour, or the text of a row. */

@@ -13,31 +13,34 @@ interface AnsweredConflicts extends Conflicts {
 }
 
 /**
- * The run's conflicts, with details for item `chosen`, or undefined while loading. Fetches once, so that the text does
+ * The run's conflicts, with details for item `chosenId`, or undefined while loading. Fetches once, so that the text does
  * not change while it is being read. During a partition, it polls until the first conflict appears, and again
  * after a seek to an earlier time.
  */
-export function useConflicts(chosen: string | undefined): AnsweredConflicts | undefined {
+export function useConflicts(chosenId: string | undefined): AnsweredConflicts | undefined {
   const services = useServices();
   const [conflicts, setConflicts] = useState<AnsweredConflicts>();
   const query = useView((state) => state.query.vector);
   const queryLabel = useView(({ query }) => (query.vector === undefined ? undefined : query.label));
   const at = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.at));
-  const told = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
-  const isCut = useView(({ cuts }) => cuts.length > 0);
-  const [rewinds, setRewinds] = useState(0);
-  const place = useView(({ runId, travelled }) => `${runId} ${travelled.branch} ${rewinds}`);
-  // biome-ignore lint/correctness/useExhaustiveDependencies(place): another branch or an earlier time may have other texts.
+  const narratedId = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
+  const isPartitioned = useView(({ cuts }) => cuts.length > 0);
+  const [rewindCount, setRewindCount] = useState(0);
+  const positionKey = useView(({ runId, travelled }) => `${runId} ${travelled.branch} ${rewindCount}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies(positionKey): another branch or an earlier time may have other texts.
   useEffect(() => {
-    let foundAt = Number.POSITIVE_INFINITY;
+    let answeredAt = Number.POSITIVE_INFINITY;
     const getNow = (): number => services.store.getState().virtualNow;
     const stop = pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
-      ask: () => (getNow() < foundAt ? services.session.ask("conflicts", { at, id: chosen, told, query }) : undefined),
-      onAnswer: (found) => {
-        setConflicts({ ...found, queryLabel });
-        foundAt = found.shown === undefined ? Number.POSITIVE_INFINITY : getNow();
-        if (!isCut) stop();
+      ask: () =>
+        getNow() < answeredAt
+          ? services.session.ask("conflicts", { at, id: chosenId, told: narratedId, query })
+          : undefined,
+      onAnswer: (answer) => {
+        setConflicts({ ...answer, queryLabel });
+        answeredAt = answer.shown === undefined ? Number.POSITIVE_INFINITY : getNow();
+        if (!isPartitioned) stop();
       },
       onProblem: (error) => {
         stop();
@@ -46,15 +49,15 @@ export function useConflicts(chosen: string | undefined): AnsweredConflicts | un
     });
     // A conflict must not stay on the screen after a seek to before it was found.
     const unsubscribe = services.store.subscribe(({ virtualNow }) => {
-      if (!isCut || !Number.isFinite(foundAt) || virtualNow >= foundAt) return;
-      foundAt = Number.POSITIVE_INFINITY;
+      if (!isPartitioned || !Number.isFinite(answeredAt) || virtualNow >= answeredAt) return;
+      answeredAt = Number.POSITIVE_INFINITY;
       setConflicts(undefined);
-      setRewinds((count) => count + 1);
+      setRewindCount((count) => count + 1);
     });
     return () => {
       stop();
       unsubscribe();
     };
-  }, [services, at, chosen, told, query, queryLabel, place, isCut]);
+  }, [services, at, chosenId, narratedId, query, queryLabel, positionKey, isPartitioned]);
   return conflicts;
 }

@@ -6,7 +6,7 @@ export function Cause({ cause = "", blamed }: Pick<TrialExplanation, "cause" | "
   const names = blamed.flatMap((option) => option.names);
   return cause
     .split(/(?<=\()([^()]+)(?=\))/)
-    .map((piece, at) =>
-      at % 2 === 1 && names.some((name) => piece.startsWith(name)) ? <strong key={at}>{piece}</strong> : piece,
+    .map((part, index) =>
+      index % 2 === 1 && names.some((name) => part.startsWith(name)) ? <strong key={index}>{part}</strong> : part,
     );
 }

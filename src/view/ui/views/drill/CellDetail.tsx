@@ -32,7 +32,7 @@ function MainWatchButton({ cellId, column, result }: ResultProps): ReactNode {
 
 function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): ReactNode {
   const { cellId, column, result } = props;
-  const [leading, folded] = orderSides(result);
+  const [mainSide, foldedSide] = orderSides(result);
   const explain = (side: CellSide): ReactNode =>
     side === "writes" ? (
       <WriteDetail {...props} notes={text.notes} />
@@ -41,7 +41,7 @@ function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): R
     );
   return (
     <>
-      {explain(leading)}
+      {explain(mainSide)}
       {listRealFindings(column, result.worst.failure).map((finding) => (
         <p key={finding.text} className={isRealDamage(finding) ? "small strong lost" : "small strong"}>
           {describeRealFinding(finding)}
@@ -52,18 +52,18 @@ function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): R
           {warning}
         </p>
       ))}
-      {folded === undefined ? null : (
+      {foldedSide === undefined ? null : (
         <details>
-          <summary className="small quiet">{nameFold(result, folded)}</summary>
+          <summary className="small quiet">{nameFold(result, foldedSide)}</summary>
           <div className="rows one-column">
-            {explain(folded)}
+            {explain(foldedSide)}
             <div>
               <WatchButton
-                id={`${cellId}-${folded}-run`}
+                id={`${cellId}-${foldedSide}-run`}
                 column={column}
-                trial={getWorstRun(result, folded)}
-                side={folded}
-                what={`the run for ${folded}`}
+                trial={getWorstRun(result, foldedSide)}
+                side={foldedSide}
+                what={`the run for ${foldedSide}`}
               />
             </div>
           </div>
@@ -81,11 +81,11 @@ export function CellDetail({
   readonly selected: SelectedCell;
 }): ReactNode {
   const drill = getDrillSession(useServices());
-  const why = useRef<HTMLDivElement>(null);
+  const explanationRef = useRef<HTMLDivElement>(null);
   const cellId = identifyCell(selected);
   useEffect(() => {
     // The cause may lie below the fold, but the cell must stay in sight too.
-    why.current?.scrollIntoView({ block: "nearest" });
+    explanationRef.current?.scrollIntoView({ block: "nearest" });
     document.getElementById(cellId)?.scrollIntoView({ block: "nearest" });
   }, [cellId]);
   const column = table.columns[selected.column];
@@ -113,7 +113,7 @@ export function CellDetail({
       {result === undefined ? (
         <p className="quiet">This failure has no result yet.</p>
       ) : (
-        <div ref={why} className="drill-why rows one-column">
+        <div ref={explanationRef} className="drill-why rows one-column">
           <Sides cellId={cellId} column={column} result={result} text={describeCell(cell, column)} />
         </div>
       )}

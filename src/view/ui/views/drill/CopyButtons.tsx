@@ -23,34 +23,34 @@ function selectText(field: HTMLTextAreaElement | null): void {
 export function CopyButtons({ table }: { readonly table: DrillTable }): ReactNode {
   const drill = getDrillSession(useServices());
   /** Confirmed until the pointer or the focus leaves the button. */
-  const [copied, setCopied] = useState<Format>();
+  const [copiedFormat, setCopiedFormat] = useState<Format>();
   const [refused, setRefused] = useState<{ readonly noun: string; readonly text: string }>();
   const copy = async (format: Format): Promise<void> => {
     const text = format.build(table, drill.store.getState());
     try {
       await copyToClipboard(text);
-      setCopied(format);
+      setCopiedFormat(format);
       setRefused(undefined);
     } catch {
       setRefused({ noun: format.noun, text });
     }
   };
-  const forget = (): void => setCopied(undefined);
+  const forget = (): void => setCopiedFormat(undefined);
   return (
     <>
       {FORMATS.map((format) => {
-        const Icon = format === copied ? Check : format.Icon;
+        const Icon = format === copiedFormat ? Check : format.Icon;
         return (
           <Button key={format.label} onClick={() => void copy(format)} onBlur={forget} onPointerLeave={forget}>
             <Icon size={16} aria-hidden="true" />
-            <span className="drill-copy" data-copied={format === copied ? "" : undefined}>
+            <span className="drill-copy" data-copied={format === copiedFormat ? "" : undefined}>
               {format.label}
             </span>
           </Button>
         );
       })}
       <span className="only-read" role="status">
-        {copied === undefined ? "" : `Copied the ${copied.noun}.`}
+        {copiedFormat === undefined ? "" : `Copied the ${copiedFormat.noun}.`}
       </span>
       {refused === undefined ? null : (
         <label className="drill-refused rows gap-1 small">

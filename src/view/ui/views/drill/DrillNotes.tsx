@@ -26,7 +26,7 @@ export function DrillNotes({ table, isFolded }: { readonly table: DrillTable; re
     return { ...text, assumptions, name: column.name, preset: presetOfSetup(column.setup) };
   });
   const isShared = (note: string): boolean => texts.every(({ assumptions }) => assumptions.includes(note));
-  const own = texts.flatMap(({ name, assumptions }) => {
+  const columnNotes = texts.flatMap(({ name, assumptions }) => {
     const notes = assumptions.filter((note) => !isShared(note));
     return notes.length === 0 ? [] : `${name}: ${notes.join(" ")}`;
   });
@@ -38,7 +38,7 @@ export function DrillNotes({ table, isFolded }: { readonly table: DrillTable; re
     <details className="drill-notes quiet" open={!isFolded}>
       <summary className="strong ink">Assumptions and limits</summary>
       <div className="rows">
-        <Points lines={[...(texts[0]?.assumptions.filter(isShared) ?? []), ...own, describeMethod(table)]} />
+        <Points lines={[...(texts[0]?.assumptions.filter(isShared) ?? []), ...columnNotes, describeMethod(table)]} />
         {presets.map(([{ preset, calibration, differences }]) => (
           <div key={preset?.name}>
             <p>

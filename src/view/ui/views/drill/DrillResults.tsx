@@ -35,20 +35,20 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   const selected = useStore(drill.store, (state) => state.selected);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const isWide = useMediaQuery(WIDE_TABLE_VIEWPORT);
-  const hasAside = useMediaQuery(LARGE_VIEWPORT) && columns.length <= (isWide ? 2 : 1);
+  const showsSidePanel = useMediaQuery(LARGE_VIEWPORT) && columns.length <= (isWide ? 2 : 1);
   // Beside the table, the details take its place. Above the table, it would push a comparison out of sight.
-  const showsRemedy = hasAside ? selected === undefined : columns.length === 1;
+  const showsRemedy = showsSidePanel ? selected === undefined : columns.length === 1;
   const { headline, detail } = summarizeDrill(table);
   /** The column in the form. An index past the end is a new column. */
-  const [edited, setEdited] = useState<number>();
+  const [editedIndex, setEditedIndex] = useState<number>();
   const page = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The form that has just closed first returns the focus to the toolbar.
     const timer = setTimeout(() => {
-      const pressed = document.getElementById(drill.watchedId ?? "");
-      pressed?.closest("details")?.setAttribute("open", "");
-      (pressed ?? heading.current)?.focus();
+      const watchedButton = document.getElementById(drill.watchedId ?? "");
+      watchedButton?.closest("details")?.setAttribute("open", "");
+      (watchedButton ?? heading.current)?.focus();
       drill.watchedId = undefined;
     });
     return () => clearTimeout(timer);
@@ -58,17 +58,18 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   useLayoutEffect(() => {
     if (hadFocus && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   });
-  const place = (index: number, cluster: DrillCluster): void => drill.setClusters(withCluster(columns, index, cluster));
-  const isAdding = edited === columns.length;
+  const setCluster = (index: number, cluster: DrillCluster): void =>
+    drill.setClusters(withCluster(columns, index, cluster));
+  const isAdding = editedIndex === columns.length;
   const canAdd = columns.length < MAX_DRILL_CLUSTERS;
-  const takeOffer = (index: number, setup: ClusterSetup): void => {
-    place(index, { name: "", setup });
+  const acceptOffer = (index: number, setup: ClusterSetup): void => {
+    setCluster(index, { name: "", setup });
     onOfferAnswered();
   };
   const buttons = (
     <div className="drill-buttons buttons">
       {canAdd ? (
-        <Button aria-haspopup="dialog" onClick={() => setEdited(columns.length)}>
+        <Button aria-haspopup="dialog" onClick={() => setEditedIndex(columns.length)}>
           <Plus size={16} aria-hidden="true" />
           Add a cluster
         </Button>
@@ -94,8 +95,8 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
           <p className="spreads">
             The stage has a different cluster: {nameSetup(offered)}, {describeSetupSize(offered)}.
           </p>
-          {canAdd ? <Button onClick={() => takeOffer(columns.length, offered)}>Add it</Button> : null}
-          <Button onClick={() => takeOffer(0, offered)}>
+          {canAdd ? <Button onClick={() => acceptOffer(columns.length, offered)}>Add it</Button> : null}
+          <Button onClick={() => acceptOffer(0, offered)}>
             {columns.length > 1 ? "Put it in the first column" : "Test it instead"}
           </Button>
           <Button kind="quiet" onClick={onOfferAnswered}>
@@ -106,7 +107,7 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
       <div
         className="drill-body"
         data-columns={columns.length}
-        data-aside={hasAside ? "" : undefined}
+        data-aside={showsSidePanel ? "" : undefined}
         data-selected={selected === undefined ? undefined : ""}
       >
         {showsRemedy ? <Remedy work={work} /> : null}
@@ -116,23 +117,23 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
           selected={selected}
           isRunning={status === "running"}
           isPhone={isPhone}
-          onEdit={setEdited}
+          onEdit={setEditedIndex}
           onRemove={(index) => drill.setClusters(columns.toSpliced(index, 1))}
         />
         {isPhone ? buttons : null}
         <DrillNotes table={table} isFolded={isPhone} />
       </div>
-      {edited === undefined ? null : (
+      {editedIndex === undefined ? null : (
         <ClusterFormDialog
           title={isAdding ? "Add a cluster" : "Edit the cluster"}
-          initial={draftOfColumn(columns, edited)}
+          initial={draftOfColumn(columns, editedIndex)}
           purpose="drill"
           submitLabel="Run the drill"
           onSubmit={(cluster) => {
-            place(edited, cluster);
-            setEdited(undefined);
+            setCluster(editedIndex, cluster);
+            setEditedIndex(undefined);
           }}
-          onClose={() => setEdited(undefined)}
+          onClose={() => setEditedIndex(undefined)}
         />
       )}
     </div>

@@ -18,7 +18,7 @@ interface LossSearchCellProps {
   readonly isWatchable: boolean;
 }
 
-function describeWork(work: Work<LossSearch>): string {
+function describeSearchProgress(work: Work<LossSearch>): string {
   if (work.status === "failed") return `The search failed: ${work.error}`;
   if (work.status === "cancelled" && work.value.status === "searching") return describeCancelledSearch(work.value);
   return describeLossSearch(work.value);
@@ -26,7 +26,7 @@ function describeWork(work: Work<LossSearch>): string {
 
 /** Emphasises the number of steps, which starts the description of a found sequence. */
 function SearchText({ work }: { readonly work: Work<LossSearch> }): ReactNode {
-  const text = describeWork(work);
+  const text = describeSearchProgress(work);
   if (work.value.status !== "found") return <span className="quiet">{text}</span>;
   const split = text.indexOf(":") + 1;
   return (
@@ -40,8 +40,8 @@ function SearchText({ work }: { readonly work: Work<LossSearch> }): ReactNode {
 function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps): ReactNode {
   const services = useServices();
   const drill = getDrillSession(services);
-  const ofColumn = <span className="only-read">, {column.name}</span>;
-  if (work === undefined) return <Button onClick={() => drill.search(column, false)}>Find it{ofColumn}</Button>;
+  const columnSuffix = <span className="only-read">, {column.name}</span>;
+  if (work === undefined) return <Button onClick={() => drill.search(column, false)}>Find it{columnSuffix}</Button>;
   const { status, value: search } = work;
   if (status === "running") {
     return (
@@ -54,7 +54,7 @@ function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps):
     return (
       <LinkButton onPress={() => drill.search(column, search.includesDiskLoss)}>
         {status === "failed" ? "Try again" : "Continue"}
-        {ofColumn}
+        {columnSuffix}
       </LinkButton>
     );
   }
@@ -78,7 +78,7 @@ function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps):
       )}
       <LinkButton onPress={() => drill.search(column, !search.includesDiskLoss)}>
         {search.includesDiskLoss ? "Exclude disk loss" : "Include disk loss"}
-        {ofColumn}
+        {columnSuffix}
       </LinkButton>
     </>
   );
@@ -92,7 +92,7 @@ export function LossSearchCell(props: LossSearchCellProps): ReactNode {
   useLayoutEffect(() => {
     if (hadFocus && document.activeElement === document.body) cell.current?.querySelector("button")?.focus();
   });
-  const isOver = work !== undefined && work.status !== "running";
+  const isFinished = work !== undefined && work.status !== "running";
   return (
     <td ref={cell} className="drill-plain">
       {work?.status === "running" ? (
@@ -101,7 +101,7 @@ export function LossSearchCell(props: LossSearchCellProps): ReactNode {
         </p>
       ) : null}
       <p role="status">
-        {isOver ? (
+        {isFinished ? (
           <>
             <span className="only-read">{column.name}: </span>
             <SearchText work={work} />

@@ -8,7 +8,7 @@ import { type BarPart, measureShare } from "./barParts.ts";
 import { TimeBar } from "./TimeBar.tsx";
 
 /** A narrower part has no room for its label, which then goes below the bar. */
-const LABELLED_SHARE = 0.5;
+const MIN_LABELLED_FRACTION = 0.5;
 
 function Bar({
   title,
@@ -19,29 +19,38 @@ function Bar({
   readonly parts: readonly Omit<BarPart, "textPlace">[];
   readonly axis: TimeSpan;
 }): ReactNode {
-  const placed = parts.map(
-    (part): BarPart => ({ ...part, textPlace: measureShare(part, axis) >= LABELLED_SHARE ? "inside" : "below" }),
+  const placedParts = parts.map(
+    (part): BarPart => ({ ...part, textPlace: measureShare(part, axis) >= MIN_LABELLED_FRACTION ? "inside" : "below" }),
   );
   return (
-    <TimeBar title={title} description={parts.map(({ text }) => text).join(", then ")} parts={placed} axis={axis} />
+    <TimeBar
+      title={title}
+      description={parts.map(({ text }) => text).join(", then ")}
+      parts={placedParts}
+      axis={axis}
+    />
   );
 }
 
 export function PhaseBars({ explanation }: { readonly explanation: TrialExplanation }): ReactNode {
   const phases = listVisiblePhases(explanation);
   const longest = Math.max(...phases.map(({ seconds }) => seconds));
-  const lesser = phases.filter(({ seconds }) => seconds < longest);
+  const shorterPhases = phases.filter(({ seconds }) => seconds < longest);
   const outage = phases.map((phase) => ({
     ...phase,
     text: formatPhase(phase),
-    tone: lesser.includes(phase) ? `grey-${lesser.indexOf(phase) % 3}` : "amber",
+    tone: shorterPhases.includes(phase) ? `grey-${shorterPhases.indexOf(phase) % 3}` : "amber",
   }));
   const losses = explanation.losses
     .toSorted((a, b) => a.from - b.from)
-    .map((loss, at) => ({ ...loss, text: `${plural(loss.writes, "write")} ${loss.label}`, tone: `red-${at % 2}` }));
+    .map((loss, index) => ({
+      ...loss,
+      text: `${plural(loss.writes, "write")} ${loss.label}`,
+      tone: `red-${index % 2}`,
+    }));
   const spans: readonly TimeSpan[] = [...outage, ...losses];
   if (spans.length === 0) return null;
-  const axis = spans.reduce((all, { from, to }) => ({ from: earlier(all.from, from), to: later(all.to, to) }));
+  const axis = spans.reduce((total, { from, to }) => ({ from: earlier(total.from, from), to: later(total.to, to) }));
   return (
     <dl className="drill-bars small">
       {outage.length === 0 ? null : <Bar title="Outage" parts={outage} axis={axis} />}

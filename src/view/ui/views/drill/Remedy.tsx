@@ -14,11 +14,11 @@ import { SuggestionItem, SuggestionStatus } from "./SuggestionList.tsx";
 
 export function Remedy({ work: { status, value: table } }: { readonly work: Work<DrillTable> }): ReactNode {
   const drill = getDrillSession(useServices());
-  const [column, ...others] = table.columns;
+  const [column, ...otherColumns] = table.columns;
   const search = useStore(drill.store, ({ suggestions, selected }) => {
     const work = column && suggestions.get(suggestionKey(column, "remedy"));
     // An unfinished search rests while a cell is selected, or while the table has other clusters.
-    return (selected === undefined && others.length === 0) || work?.status === "complete" ? work : undefined;
+    return (selected === undefined && otherColumns.length === 0) || work?.status === "complete" ? work : undefined;
   });
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that cancels can disappear while it has the focus.
@@ -28,10 +28,10 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
   });
   if (column === undefined) return null;
   const conclusion = status === "complete" ? drawConclusion(column) : undefined;
-  const worst = conclusion && { column: 0, failure: conclusion.failure };
+  const worstCell = conclusion && { column: 0, failure: conclusion.failure };
   // A provisional change can still be overtaken, or turn out to lose data.
   const best = search?.status === "complete" ? search.value.suggestions[0] : undefined;
-  const otherLosses = best && worst && describeOtherLosses(best, worst.failure);
+  const otherLosses = best && worstCell && describeOtherLosses(best, worstCell.failure);
   const select = (cell: SelectedCell): void => {
     flushSync(() => drill.select(cell));
     document.getElementById(identifyCell(cell))?.focus();
@@ -39,9 +39,9 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
   return (
     <section className="drill-remedy rows gap-1 one-column" aria-labelledby="drill-remedy-title">
       <h3 ref={heading} id="drill-remedy-title" className="small plain quiet" tabIndex={-1}>
-        The worst result{others.length === 0 ? "" : " of the first cluster"}, and what to change
+        The worst result{otherColumns.length === 0 ? "" : " of the first cluster"}, and what to change
       </h3>
-      {conclusion === undefined || worst === undefined ? (
+      {conclusion === undefined || worstCell === undefined ? (
         <p className="quiet">
           {status === "complete" ? "These runs showed no harm." : "Not known until all runs have finished."}
         </p>
@@ -49,14 +49,14 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
         <>
           <p>
             <strong className="drill-cause">{conclusion.text}</strong>{" "}
-            <LinkButton onPress={() => select(worst)}>
+            <LinkButton onPress={() => select(worstCell)}>
               {search === undefined ? "See why, and try changes" : "See why"}
             </LinkButton>
           </p>
           {conclusion.isOnlyReal ? <p className="small warning">{UNTESTED_REMEDY}</p> : null}
           {best && (
             <ul>
-              <SuggestionItem table={table} selected={worst} suggestion={best} Title="h4" />
+              <SuggestionItem table={table} selected={worstCell} suggestion={best} Title="h4" />
             </ul>
           )}
           {otherLosses && (

@@ -24,10 +24,10 @@ const SEARCH_STYLES: Readonly<Record<SearchTone, string>> = { ok: "faint", outag
 
 /** Keeps a closing figure, such as "5.5–21 s", on one line. */
 function Finding({ text }: { readonly text: string }): ReactNode {
-  const [words, figure] = text.split(/(\d\S* m?s)$/);
+  const [label, figure] = text.split(/(\d\S* m?s)$/);
   return (
     <>
-      {words}
+      {label}
       {figure === undefined ? null : <span className="unbroken">{figure}</span>}
     </>
   );
@@ -67,7 +67,9 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
   const text = describeCell(cell, column);
   if (cell.status === "notApplicable") return <td className="drill-plain small faint">{text.main}</td>;
   const real = listRealFindings(column, cell.id);
-  const warnings = abbreviateWarnings(listCellWarnings(column, cell.id).filter((one) => !isConfirmed(one, real)));
+  const warnings = abbreviateWarnings(
+    listCellWarnings(column, cell.id).filter((warning) => !isConfirmed(warning, real)),
+  );
   // The button exists before its result, so that it keeps the focus when a new column fills in.
   return (
     <td>

@@ -50,18 +50,18 @@ export function ResultsTable({
             <tr className="drill-row" data-selected={selected?.failure === failure ? "" : undefined}>
               <th scope="row">{nameFailure(failure, ...columns).title}</th>
               {columns.map((column, index) => {
-                const [cell, place] = [column.cells[row], { column: index, failure }];
+                const [cell, position] = [column.cells[row], { column: index, failure }];
                 const isSelected = selected?.column === index && selected.failure === failure;
                 return (
                   cell && (
                     <ResultCell
                       key={index}
-                      id={identifyCell(place)}
+                      id={identifyCell(position)}
                       cell={cell}
                       column={column}
                       isRunning={isRunning}
                       isSelected={isSelected}
-                      onToggle={() => drill.select(isSelected ? undefined : place)}
+                      onToggle={() => drill.select(isSelected ? undefined : position)}
                     />
                   )
                 );

@@ -42,13 +42,13 @@ export function SuggestionItem({
 }: SuggestionItemProps): ReactNode {
   const drill = getDrillSession(useServices());
   const { title, detail, plan, caveats } = suggestion.change;
-  const [gain, ...others] = describeGain(suggestion, selected.failure);
+  const [mainGain, ...otherGains] = describeGain(suggestion, selected.failure);
   const price = describePrice(suggestion);
-  const place = findPlace(columns, plan.setup);
-  const target = { ...selected, column: place.index };
+  const columnTarget = findPlace(columns, plan.setup);
+  const target = { ...selected, column: columnTarget.index };
   const compare = (): void => {
     flushSync(() => {
-      if (place.kind !== "existing")
+      if (columnTarget.kind !== "existing")
         drill.setClusters(withCluster(columns, target.column, { name: "", setup: plan.setup }));
       drill.select(target);
     });
@@ -62,7 +62,7 @@ export function SuggestionItem({
       <dl>
         <dt>Gain</dt>
         <dd>
-          <strong>{gain}</strong> {others.join(" ")}
+          <strong>{mainGain}</strong> {otherGains.join(" ")}
           {price === undefined ? <span className="faint"> (provisional)</span> : null}
         </dd>
         <dt>Price</dt>
@@ -78,7 +78,7 @@ export function SuggestionItem({
         ))}
       </dl>
       <Button onClick={compare}>
-        {BUTTON_LABELS[place.kind]}
+        {BUTTON_LABELS[columnTarget.kind]}
         <span className="only-read">: {title}</span>
       </Button>
     </li>

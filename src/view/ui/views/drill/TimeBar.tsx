@@ -12,7 +12,7 @@ interface TimeBarProps {
 }
 
 export function TimeBar({ title, description, parts, axis }: TimeBarProps): ReactNode {
-  const place = (part: BarPart): CSSProperties => ({
+  const styleOf = (part: BarPart): CSSProperties => ({
     marginLeft: `min(${100 * measureShare({ from: axis.from, to: part.from }, axis)}%, 100% - 3px)`,
     width: `${100 * measureShare(part, axis)}%`,
   });
@@ -23,7 +23,7 @@ export function TimeBar({ title, description, parts, axis }: TimeBarProps): Reac
         <span className="only-read">{description}</span>
         <div className="drill-bar" aria-hidden="true">
           {parts.map((part) => (
-            <span key={`${part.from} ${part.text}`} data-tone={part.tone} style={place(part)}>
+            <span key={`${part.from} ${part.text}`} data-tone={part.tone} style={styleOf(part)}>
               {part.textPlace === "inside" ? <span>{part.text}</span> : null}
             </span>
           ))}

@@ -21,16 +21,16 @@ export function WriteDetail({ cellId, column, result, notes }: WriteDetailProps)
   const shownNotes = notes.filter((note) => risk === undefined || note !== NOT_GUARANTEED);
   return (
     <>
-      {listExplainedRuns(result).map((trial, at) => {
+      {listExplainedRuns(result).map((trial, index) => {
         const explanation = explainTrial(trial, column);
         return (
-          <Fragment key={at}>
+          <Fragment key={index}>
             <p className="drill-cause">
-              {at === 0 ? null : "In another run: "}
+              {index === 0 ? null : "In another run: "}
               {explanation.cause === undefined ? describeTrial(trial) : <Cause {...explanation} />}
             </p>
             <PhaseBars explanation={explanation} />
-            {at === 0 ? null : (
+            {index === 0 ? null : (
               <div>
                 <WatchButton id={`${cellId}-other-run`} column={column} trial={trial} side="writes" what="that run" />
               </div>

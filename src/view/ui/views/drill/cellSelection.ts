@@ -7,10 +7,10 @@ export function validateSelection(
   cell: SelectedCell | undefined,
   columns: readonly DrillColumn[],
 ): SelectedCell | undefined {
-  const applies = columns[cell?.column ?? -1]?.cells.some(
+  const isApplicable = columns[cell?.column ?? -1]?.cells.some(
     ({ id, status }) => id === cell?.failure && status !== "notApplicable",
   );
-  return applies === true ? cell : undefined;
+  return isApplicable === true ? cell : undefined;
 }
 
 function identifyColumn({ name, setup }: DrillColumn): string {
@@ -20,16 +20,16 @@ function identifyColumn({ name, setup }: DrillColumn): string {
 /** Follows the cell's column to its new place. A new cluster in the same place counts as an edit of that column. */
 export function followSelection(
   cell: SelectedCell | undefined,
-  before: readonly DrillColumn[],
-  after: readonly DrillColumn[],
+  oldColumns: readonly DrillColumn[],
+  newColumns: readonly DrillColumn[],
 ): SelectedCell | undefined {
   if (cell === undefined) return undefined;
-  const [old, now] = [before.map(identifyColumn), after.map(identifyColumn)];
-  const [own, successor] = [old[cell.column], now[cell.column]];
-  if (own === undefined) return undefined;
-  if (own === successor) return cell;
-  if (now.includes(own)) return { ...cell, column: now.indexOf(own) };
-  return successor === undefined || old.includes(successor) ? undefined : validateSelection(cell, after);
+  const [oldIds, now] = [oldColumns.map(identifyColumn), newColumns.map(identifyColumn)];
+  const [columnId, successor] = [oldIds[cell.column], now[cell.column]];
+  if (columnId === undefined) return undefined;
+  if (columnId === successor) return cell;
+  if (now.includes(columnId)) return { ...cell, column: now.indexOf(columnId) };
+  return successor === undefined || oldIds.includes(successor) ? undefined : validateSelection(cell, newColumns);
 }
 
 /** The element with the selected cell's details. */

@@ -9,28 +9,29 @@ import { configWithoutVectors, presetOfSetup } from "../../../../drill/setupChan
 import { chooseDistinctName, nameSetup } from "../../../../drill/setupText.ts";
 
 /** What tells a default name from the same name of another column. */
-const DISTINCTION = /(, \d+ replicas?)?( \(\d\))?$/;
+const NAME_SUFFIX_PATTERN = /(, \d+ replicas?)?( \(\d\))?$/;
 
 /** A column names its number of replicas if the first column has the same database with another number. */
-function nameAmong(setup: ClusterSetup, others: readonly DrillCluster[]): string {
+function chooseDefaultName(setup: ClusterSetup, otherClusters: readonly DrillCluster[]): string {
   const name = nameSetup(setup);
-  const count = (one: ClusterSetup): number => configWithoutVectors(one).cluster.replicaCount;
-  const isResized = others
+  const count = (candidate: ClusterSetup): number => configWithoutVectors(candidate).cluster.replicaCount;
+  const isResized = otherClusters
     .slice(0, 1)
     .some(
-      (other) =>
-        presetOfSetup(other.setup)?.database === presetOfSetup(setup)?.database && count(other.setup) !== count(setup),
+      (cluster) =>
+        presetOfSetup(cluster.setup)?.database === presetOfSetup(setup)?.database &&
+        count(cluster.setup) !== count(setup),
     );
   return isResized ? `${name}, ${plural(count(setup), "replica")}` : name;
 }
 
-interface Place {
+interface ColumnTarget {
   readonly kind: "existing" | "new" | "last";
   readonly index: number;
 }
 
 /** The column that has this cluster, or else a new one. A full table gives up its last column. */
-export function findPlace(columns: readonly DrillColumn[], setup: ClusterSetup): Place {
+export function findPlace(columns: readonly DrillColumn[], setup: ClusterSetup): ColumnTarget {
   const { tested } = planColumn({ name: "", setup });
   // One setup may spell out a value that the other takes from its preset, and a database can have several presets.
   const index = columns.findIndex(
@@ -50,10 +51,10 @@ export function withCluster(
   index: number,
   { name, setup }: DrillCluster,
 ): readonly DrillCluster[] {
-  const others = clusters.toSpliced(index, 1);
-  const taken = others.map((other) => other.name);
-  const wanted = name === "" ? nameAmong(setup, others) : name;
-  return clusters.toSpliced(index, 1, { name: chooseDistinctName(wanted, taken), setup });
+  const otherClusters = clusters.toSpliced(index, 1);
+  const takenNames = otherClusters.map((cluster) => cluster.name);
+  const baseName = name === "" ? chooseDefaultName(setup, otherClusters) : name;
+  return clusters.toSpliced(index, 1, { name: chooseDistinctName(baseName, takenNames), setup });
 }
 
 /**
@@ -64,5 +65,5 @@ export function draftOfColumn(clusters: readonly DrillCluster[], index: number):
   const cluster = clusters[index];
   if (cluster === undefined) return { name: "", setup: clusters[0]?.setup ?? {} };
   const { name, setup } = cluster;
-  return { name: name.replace(DISTINCTION, "") === nameSetup(setup) ? "" : name, setup };
+  return { name: name.replace(NAME_SUFFIX_PATTERN, "") === nameSetup(setup) ? "" : name, setup };
 }

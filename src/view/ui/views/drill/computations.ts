@@ -14,7 +14,7 @@ export interface Computation<Value> {
   readonly publish: (work: Work<Value>) => void;
 }
 
-interface Unfinished {
+interface PendingComputation {
   /** Rejects the computation's trials, and ignores whatever it reports later. */
   readonly abort: () => void;
   readonly publish: (status: "running" | "cancelled") => void;
@@ -22,26 +22,27 @@ interface Unfinished {
 }
 
 /** The pool takes turns among signals, so all tasks with one signal get the same combined signal. */
-function bindRunner(trials: CachedTrials, ending: AbortSignal): TrialRunner {
-  const combined = new Map<AbortSignal, AbortController>();
+function bindRunner(trials: CachedTrials, cancelSignal: AbortSignal): TrialRunner {
+  const linkedControllers = new Map<AbortSignal, AbortController>();
   const forwardAborts = (): void => {
-    for (const [signal, both] of combined) if (ending.aborted || signal.aborted) both.abort(signal.reason);
+    for (const [signal, linked] of linkedControllers)
+      if (cancelSignal.aborted || signal.aborted) linked.abort(signal.reason);
   };
-  ending.addEventListener("abort", forwardAborts);
+  cancelSignal.addEventListener("abort", forwardAborts);
   return {
-    run: (task, signal = ending) => {
-      const both = combined.get(signal) ?? new AbortController();
-      combined.set(signal, both);
+    run: (task, signal = cancelSignal) => {
+      const linked = linkedControllers.get(signal) ?? new AbortController();
+      linkedControllers.set(signal, linked);
       signal.addEventListener("abort", forwardAborts);
-      if (ending.aborted || signal.aborted) forwardAborts();
-      return trials.run(task, both.signal);
+      if (cancelSignal.aborted || signal.aborted) forwardAborts();
+      return trials.run(task, linked.signal);
     },
   };
 }
 
 export class Computations {
   readonly #trials: CachedTrials;
-  readonly #unfinished = new Map<string, Unfinished>();
+  readonly #pending = new Map<string, PendingComputation>();
   #isSuspended = false;
 
   constructor(trials: CachedTrials) {
@@ -50,14 +51,14 @@ export class Computations {
 
   /** Replaces the unfinished computation with the same id. While suspended, the computation waits for `resume`. */
   start<Value>(id: string, { initial, compute, publish }: Computation<Value>): void {
-    const ending = new AbortController();
+    const controller = new AbortController();
     let value = initial;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    this.#unfinished.get(id)?.abort();
-    this.#unfinished.set(id, {
+    this.#pending.get(id)?.abort();
+    this.#pending.set(id, {
       abort: () => {
         clearTimeout(timer);
-        ending.abort();
+        controller.abort();
       },
       publish: (status) => publish({ status, value }),
       restart: () => this.start(id, { initial: value, compute, publish }),
@@ -65,7 +66,7 @@ export class Computations {
     publish({ status: "running", value });
     if (this.#isSuspended) return;
     const onProgress = (latest: Value): void => {
-      if (ending.signal.aborted) return;
+      if (controller.signal.aborted) return;
       value = latest;
       timer ??= setTimeout(() => {
         timer = undefined;
@@ -73,11 +74,11 @@ export class Computations {
       }, PROGRESS_INTERVAL_MS);
     };
     const finish = (work: Work<Value>): void => {
-      if (ending.signal.aborted) return;
+      if (controller.signal.aborted) return;
       this.#remove(id);
       publish(work);
     };
-    compute(bindRunner(this.#trials, ending.signal), onProgress).then(
+    compute(bindRunner(this.#trials, controller.signal), onProgress).then(
       (result) => finish({ status: "complete", value: result }),
       (error: unknown) => finish({ status: "failed", value, error: errorMessage(error) }),
     );
@@ -90,7 +91,7 @@ export class Computations {
 
   suspend(): void {
     this.#isSuspended = true;
-    for (const { abort, publish } of [...this.#unfinished.values()]) {
+    for (const { abort, publish } of [...this.#pending.values()]) {
       abort();
       publish("running");
     }
@@ -100,14 +101,14 @@ export class Computations {
   resume(): void {
     if (!this.#isSuspended) return;
     this.#isSuspended = false;
-    for (const { restart } of [...this.#unfinished.values()]) restart();
+    for (const { restart } of [...this.#pending.values()]) restart();
   }
 
-  #remove(id: string): Unfinished | undefined {
-    const removed = this.#unfinished.get(id);
+  #remove(id: string): PendingComputation | undefined {
+    const removed = this.#pending.get(id);
     removed?.abort();
-    this.#unfinished.delete(id);
-    if (this.#unfinished.size === 0) this.#trials.endWorkers();
+    this.#pending.delete(id);
+    if (this.#pending.size === 0) this.#trials.endWorkers();
     return removed;
   }
 }

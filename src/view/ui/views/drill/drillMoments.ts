@@ -47,8 +47,9 @@ const ACTION_PHRASES: Readonly<Partial<Record<ActionFile["do"], (member: string)
 };
 
 /** The drill gives several actions at once only to take a zone down, or to repair everything. */
-function describeActions([action, ...others]: readonly ActionFile[]): string {
-  if (action === undefined || others.length > 0) return action?.do === "crash" ? "the zone goes down" : "the repair";
+function describeActions([action, ...otherActions]: readonly ActionFile[]): string {
+  if (action === undefined || otherActions.length > 0)
+    return action?.do === "crash" ? "the zone goes down" : "the repair";
   const member = ("replica" in action && action.replica) || ("machine" in action && action.machine) || "the zone";
   return ACTION_PHRASES[action.do]?.(String(member)) ?? "a fault";
 }
@@ -76,7 +77,9 @@ export function listPhaseEndings(
 /** This moment is neither merged nor delayed, because the answer may be right again an instant later. */
 export function withWrongAnswer(moments: readonly DrillMoment[], at: Micros | undefined): readonly DrillMoment[] {
   if (at === undefined) return moments;
-  return [...moments.filter((one) => one.at !== at), { at, label: "Next: a wrong answer" }].sort((a, b) => a.at - b.at);
+  return [...moments.filter((moment) => moment.at !== at), { at, label: "Next: a wrong answer" }].sort(
+    (a, b) => a.at - b.at,
+  );
 }
 
 export function listMoments(
@@ -84,11 +87,11 @@ export function listMoments(
   endsAt: Micros,
   milestones: readonly Milestone[] = [],
 ): readonly DrillMoment[] {
-  const times = [...new Set(actions.flatMap(({ at }) => at ?? []))];
+  const actionTimes = [...new Set(actions.flatMap(({ at }) => at ?? []))];
   // Of the moments that are merged, the one that comes last in this list gives the label.
   const candidates = [
     ...milestones,
-    ...times.map((time) => ({
+    ...actionTimes.map((time) => ({
       at: parseDuration(time),
       phrase: describeActions(actions.filter(({ at }) => at === time)),
     })),

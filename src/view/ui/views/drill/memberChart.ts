@@ -43,17 +43,17 @@ function rankHarm(spans: readonly MemberSpan[]): number {
   return 2 * Math.max(...spans.map(countFlaws)) + Number(hasFailed);
 }
 
-function describeOthers(others: readonly (readonly MemberSpan[])[], noun: string): string | undefined {
-  if (others.length === 0) return undefined;
-  const wrong = others.filter((spans) => spans.some(({ state }) => state === "wrong")).length;
-  const members = plural(others.length, `more ${noun}`);
-  if (wrong === 0) return `${members} gave no wrong answers.`;
-  return `${wrong === others.length ? "" : `${formatCount(wrong)} of `}${members} also gave wrong answers.`;
+function describeOmittedMembers(omittedMembers: readonly (readonly MemberSpan[])[], noun: string): string | undefined {
+  if (omittedMembers.length === 0) return undefined;
+  const wrongCount = omittedMembers.filter((spans) => spans.some(({ state }) => state === "wrong")).length;
+  const members = plural(omittedMembers.length, `more ${noun}`);
+  if (wrongCount === 0) return `${members} gave no wrong answers.`;
+  return `${wrongCount === omittedMembers.length ? "" : `${formatCount(wrongCount)} of `}${members} also gave wrong answers.`;
 }
 
 function listTicks({ from, to }: TimeSpan): MemberChart["ticks"] {
   const length = toSeconds(micros(to - from));
-  const step = TICK_STEPS_SECONDS.find((one) => one * MAX_TICKS >= length) ?? Math.ceil(length / MAX_TICKS);
+  const step = TICK_STEPS_SECONDS.find((second) => second * MAX_TICKS >= length) ?? Math.ceil(length / MAX_TICKS);
   // A label at the very end would stick out of the picture.
   return Array.from({ length: Math.ceil((0.94 * length) / step) }, (_, index) => ({
     share: (index * step) / length,
@@ -77,40 +77,45 @@ export function buildMemberChart(
 ): MemberChart {
   const names = [...new Set(spans.map(({ member }) => member))];
   const members = names.map((name) => spans.filter(({ member }) => member === name));
-  const others = members.toSorted((a, b) => rankHarm(b) - rankHarm(a)).slice(MAX_ROWS);
-  const shown = members.filter((member) => !others.includes(member));
+  const omittedMembers = members.toSorted((a, b) => rankHarm(b) - rankHarm(a)).slice(MAX_ROWS);
+  const shownMembers = members.filter((member) => !omittedMembers.includes(member));
   const length = Math.max(
     MIN_AXIS_LENGTH,
     2 * (repairAt - faultAt),
-    ...shown.flat().map(({ from }) => AXIS_STRETCH * (from - faultAt)),
+    ...shownMembers.flat().map(({ from }) => AXIS_STRETCH * (from - faultAt)),
   );
   const end = micros(faultAt + length);
   // A run ends early once nothing can correct its answers, so its last states also hold after its end.
   const axis = { from: faultAt, to: wrongSeconds === null ? end : earlier(endsAt, end) };
   const toPart = (span: MemberSpan): BarPart => {
     const [time, text] = [{ from: span.from, to: span.to ?? axis.to }, describeSpan(span)];
-    const fits = measureShare(time, axis) * AXIS_CHARACTERS >= text.length + LABEL_PADDING_CHARACTERS;
-    const staysWrong = span.state === "wrong" && span.to === null && wrongSeconds === null;
-    return { ...time, text, tone: staysWrong ? "staysWrong" : span.state, textPlace: fits ? "inside" : undefined };
+    const doesLabelFit = measureShare(time, axis) * AXIS_CHARACTERS >= text.length + LABEL_PADDING_CHARACTERS;
+    const neverRecovers = span.state === "wrong" && span.to === null && wrongSeconds === null;
+    return {
+      ...time,
+      text,
+      tone: neverRecovers ? "staysWrong" : span.state,
+      textPlace: doesLabelFit ? "inside" : undefined,
+    };
   };
-  const explained = new Set(
-    shown
+  const explainedTones = new Set(
+    shownMembers
       .flat()
       .map(toPart)
       .flatMap(({ tone, textPlace }) => (textPlace ? [tone] : [])),
   );
-  const rows = shown.map((own): MemberRow => {
-    const worst = own.reduce((a, b) => (countFlaws(b) > countFlaws(a) ? b : a));
+  const rows = shownMembers.map((memberSpans): MemberRow => {
+    const worstSpan = memberSpans.reduce((a, b) => (countFlaws(b) > countFlaws(a) ? b : a));
     // Each tone is explained at least once, and so is each member's worst answer.
-    const parts = own.map((span): BarPart => {
+    const parts = memberSpans.map((span): BarPart => {
       const part = toPart(span);
-      const isWorst = span === worst && span.state === "wrong";
-      const isLikeWorst = span.state === "wrong" && part.tone === toPart(worst).tone;
-      if (part.textPlace !== undefined || (!isWorst && (isLikeWorst || explained.has(part.tone)))) return part;
-      explained.add(part.tone);
+      const isWorst = span === worstSpan && span.state === "wrong";
+      const matchesWorst = span.state === "wrong" && part.tone === toPart(worstSpan).tone;
+      if (part.textPlace !== undefined || (!isWorst && (matchesWorst || explainedTones.has(part.tone)))) return part;
+      explainedTones.add(part.tone);
       return { ...part, textPlace: "below" };
     });
-    return { title: worst.member, description: describeRow(own, faultAt), parts };
+    return { title: worstSpan.member, description: describeRow(memberSpans, faultAt), parts };
   });
-  return { axis, rows, ticks: listTicks(axis), others: describeOthers(others, noun) };
+  return { axis, rows, ticks: listTicks(axis), others: describeOmittedMembers(omittedMembers, noun) };
 }

@@ -10,13 +10,13 @@ import { type DrillState, type Searches, type SelectedCell, searchKey, suggestio
 /** The link repeats every search that the user has not cancelled. */
 export function buildDrillFragment({ columns }: DrillTable, searches: Searches, selected?: SelectedCell): string {
   return drillLinkFragment(
-    columns.map((column, at) => {
+    columns.map((column, index) => {
       const work = searches.get(searchKey(column));
       const isRequested = work !== undefined && work.status !== "cancelled";
       return {
         ...column,
         search: isRequested ? { includesDiskLoss: work.value.includesDiskLoss } : undefined,
-        selected: selected?.column === at ? selected.failure : undefined,
+        selected: selected?.column === index ? selected.failure : undefined,
       };
     }),
   );
@@ -33,14 +33,14 @@ export function buildDrillMarkdown(table: DrillTable, state: DrillState): string
     return work?.status === "complete" ? work.value : undefined;
   });
   const suggestions = table.columns.map((column): ColumnSuggestions => {
-    const worst = findWorstFailure(column);
-    const finished = column.cells.flatMap(({ id }) => {
-      const work = (id === worst ? ([id, "remedy"] as const) : [id])
+    const worstFailure = findWorstFailure(column);
+    const finishedSearches = column.cells.flatMap(({ id }) => {
+      const work = (id === worstFailure ? ([id, "remedy"] as const) : [id])
         .map((purpose) => state.suggestions.get(suggestionKey(column, purpose)))
-        .find((one) => one?.status === "complete");
+        .find((candidate) => candidate?.status === "complete");
       return work === undefined ? [] : [[id, work.value] as const];
     });
-    return new Map(finished);
+    return new Map(finishedSearches);
   });
   return formatDrillMarkdown(table, {
     searches,

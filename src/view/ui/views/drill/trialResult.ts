@@ -23,7 +23,7 @@ import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "
 
 type Phases = TrialExplanation["phases"];
 
-function findEnd({ until }: ScenarioFile): Micros {
+function findEndTime({ until }: ScenarioFile): Micros {
   return parseDuration(present(until, "the end of a drill's run"));
 }
 
@@ -77,7 +77,7 @@ function listRiskyMoments({ scenario, losses }: FailureTrial): readonly Mileston
 export function createWriteResult(trial: FailureTrial, column: DrillColumn): DrillResult {
   const { scenario, isolatedClients, recovery } = trial;
   const { cause, phases } = explainTrial(trial, column);
-  const endsAt = findEnd(scenario);
+  const endsAt = findEndTime(scenario);
   return {
     summary: [describeTrial(trial), ...listAgreementWarnings(trial, column).map(({ text }) => text)].join(" "),
     cause,
@@ -105,9 +105,11 @@ const SEARCH_HEADLINES: Readonly<Record<SearchFinding, (length: string) => strin
 };
 
 function describeSearchFigures(searches: TrialSearches): string {
-  const [worst] = listFindings(toRanges(searches));
-  if (worst === undefined) return "Searches were correct.";
-  return SEARCH_HEADLINES[worst.finding](formatSearchSeconds({ min: worst.seconds, max: worst.seconds }));
+  const [worstFinding] = listFindings(toRanges(searches));
+  if (worstFinding === undefined) return "Searches were correct.";
+  return SEARCH_HEADLINES[worstFinding.finding](
+    formatSearchSeconds({ min: worstFinding.seconds, max: worstFinding.seconds }),
+  );
 }
 
 function findWrongAnswer({ example, onlyIsolated }: TrialSearches): WrongAnswer | undefined {
@@ -120,8 +122,8 @@ function findWrongAnswer({ example, onlyIsolated }: TrialSearches): WrongAnswer 
 export function createSearchResult(trial: FailureTrial, column: DrillColumn): DrillResult {
   const { searches } = trial;
   const { scenario, repairAt, agreementSeconds } = searches;
-  const writesEnd = scenario.actions?.find((action) => action.do === "setRates")?.at;
-  const endsAt = findEnd(scenario);
+  const writesEndAt = scenario.actions?.find((action) => action.do === "setRates")?.at;
+  const endsAt = findEndTime(scenario);
   const wrongAnswer = findWrongAnswer(searches);
   const { phases } = explainTrial(trial, column);
   // The figure ends between two probes, and only the later one has seen the replicas agree.
@@ -138,14 +140,14 @@ export function createSearchResult(trial: FailureTrial, column: DrillColumn): Dr
     moments: withWrongAnswer(listMoments(scenario, endsAt, milestones), wrongAnswer?.at),
     wrongAnswer,
     agreesAt,
-    writesEndAt: writesEnd === undefined ? undefined : parseDuration(writesEnd),
+    writesEndAt: writesEndAt === undefined ? undefined : parseDuration(writesEndAt),
     endsAt,
   };
 }
 
 /** For a run of which only the script and one sentence are known. */
 export function createScenarioResult(scenario: ScenarioFile, summary: string): DrillResult {
-  const endsAt = findEnd(scenario);
+  const endsAt = findEndTime(scenario);
   const moments = listMoments(scenario, endsAt);
   return { summary, cause: undefined, headline: summary, outage: undefined, isolatedClients: [], moments, endsAt };
 }

@@ -40,12 +40,12 @@ export function DotHandle({ dot, dots, width, state, label, valueText, onMove }:
     onMove(placeDot(bar, bar.left + ((clientX - box.left) / box.width) * length));
   };
   const handleKey = (event: KeyboardEvent): void => {
-    const moved = moveByKey(event.key, dot, dots);
-    if (moved === undefined) return;
+    const movedDot = moveByKey(event.key, dot, dots);
+    if (movedDot === undefined) return;
     // The arrow keys would otherwise also turn a lesson's pages.
     event.preventDefault();
     event.stopPropagation();
-    onMove(moved);
+    onMove(movedDot);
   };
   const Icon = ICONS[state];
   return (

@@ -51,7 +51,7 @@ function OperationBar({
 }: HistoryChartProps & { readonly bar: HistoryBar }) {
   const { operation, left, right, retryX = right } = bar;
   const firstAttempt = `${(100 * (retryX - left)) / (right - left)}%`;
-  const dot = dots.find((one) => one.bar === bar);
+  const dot = dots.find((candidate) => candidate.bar === bar);
   const readState = steps.some((step) => step.bar === bar && isUnexplained(step)) ? "unexplained" : "explained";
   const description = describeOperation(history, operation);
   return (
@@ -112,13 +112,13 @@ function ValueStrip({ history, layout, steps }: HistoryChartProps) {
 
 export function HistoryChart(props: HistoryChartProps) {
   const { history, layout, steps } = props;
-  const all = useView(useShallow(({ clients }) => clients.map(({ clientId }) => clientId)));
+  const clientIds = useView(useShallow(({ clients }) => clients.map(({ clientId }) => clientId)));
   const highlighted = useView((state) => {
     const scenario = selectLessonProgress(state);
     return scenario && getHighlightedMember(scenario);
   });
-  const clients = all.filter(
-    (id) => all.length <= MAX_IDLE_ROWS || history.operations.some(({ client }) => client === id),
+  const clients = clientIds.filter(
+    (id) => clientIds.length <= MAX_IDLE_ROWS || history.operations.some(({ client }) => client === id),
   );
   const lanes = listLanes(clients, layout.bars);
   const widthEm = layout.width + NAMES_EM;

@@ -15,11 +15,11 @@ import { PriceDetail } from "./PriceDetail.tsx";
 import { useHistoryItem } from "./useHistoryItem.ts";
 import "./history.css";
 
-const NAME = "History of a product";
+const DIAGRAM_NAME = "History of a product";
 
 function Message({ text }: { readonly text: string }) {
   return (
-    <DiagramFrame name={NAME} title={NAME}>
+    <DiagramFrame name={DIAGRAM_NAME} title={DIAGRAM_NAME}>
       <p role="status">{text}</p>
     </DiagramFrame>
   );
@@ -34,10 +34,10 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
   );
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
   const isSandbox = useView(isExploringLesson);
-  const isPlain = useView(hidesDots);
-  const Chart = isPlain ? PlainHistory : HistoryExercise;
+  const areDotsHidden = useView(hidesDots);
+  const Chart = areDotsHidden ? PlainHistory : HistoryExercise;
   const operations = history?.operations ?? [];
-  const hasDots = !isPlain && operations.some(canTakeEffect);
+  const hasDots = !areDotsHidden && operations.some(canTakeEffect);
   const help = (
     <p className="history-help quiet">
       A bar spans request to reply.{hasDots ? " Drag its dot to when it took effect." : ""}
@@ -45,8 +45,8 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
   );
   return (
     <DiagramFrame
-      name={NAME}
-      title={history?.values.find((value) => value !== undefined)?.name ?? NAME}
+      name={DIAGRAM_NAME}
+      title={history?.values.find((value) => value !== undefined)?.name ?? DIAGRAM_NAME}
       note={isSandbox || operations.length === 0 ? null : help}
       detail={(replica) => (
         <PriceDetail copy={copies.find(({ replicaId }) => replicaId === replica)} history={history} />

@@ -44,19 +44,20 @@ export function HistoryExercise({ history }: { readonly history: ItemHistory }) 
     dots: solution.kind === "linearizable" ? arrangeDots(layout.bars, solution.sequence) : from,
     showsSolution: true,
   });
-  const centred = centreDots(layout.bars);
+  const centredDots = centreDots(layout.bars);
   // Centred dots would mark a correct read during a long write as unexplained, and contradict a lesson's text.
-  const byRequest = centred.toSorted((a, b) => a.bar.left - b.bar.left).map(({ bar }) => bar.operation.id);
-  const start = isInLesson ? arrangeDots(layout.bars, byRequest) : centred;
-  const untouched = question === "answered" ? solve(start) : { dots: start, showsSolution: false };
-  const { dots, showsSolution } = attempt?.history === history && attempt.question === question ? attempt : untouched;
+  const byRequest = centredDots.toSorted((a, b) => a.bar.left - b.bar.left).map(({ bar }) => bar.operation.id);
+  const start = isInLesson ? arrangeDots(layout.bars, byRequest) : centredDots;
+  const initialAttempt = question === "answered" ? solve(start) : { dots: start, showsSolution: false };
+  const { dots, showsSolution } =
+    attempt?.history === history && attempt.question === question ? attempt : initialAttempt;
   const steps = applyDots(dots, initial);
   const conflict = showsSolution && solution.kind === "conflict" ? solution.conflict : [];
-  const move = (moved: HistoryDot): void =>
+  const move = (movedDot: HistoryDot): void =>
     setAttempt({
       history,
       question,
-      dots: dots.map((dot) => (dot.bar === moved.bar ? moved : dot)),
+      dots: dots.map((dot) => (dot.bar === movedDot.bar ? movedDot : dot)),
       showsSolution: false,
     });
   const isWrong = steps.some(isUnexplained);

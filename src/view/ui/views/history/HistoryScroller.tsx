@@ -14,15 +14,15 @@ interface HistoryScrollerProps {
 
 export function HistoryScroller({ history, children }: HistoryScrollerProps) {
   const scroller = useRef<HTMLDivElement>(null);
-  const [hasEarlier, setHasEarlier] = useState(false);
-  const [hasLater, setHasLater] = useState(false);
+  const [canScrollBack, setCanScrollBack] = useState(false);
+  const [canScrollForward, setCanScrollForward] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new operation need not change the chart's size.
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || typeof ResizeObserver === "undefined") return undefined;
     const measure = (): void => {
-      setHasEarlier(element.scrollLeft > 1);
-      setHasLater(element.scrollWidth - element.clientWidth - element.scrollLeft > 1);
+      setCanScrollBack(element.scrollLeft > 1);
+      setCanScrollForward(element.scrollWidth - element.clientWidth - element.scrollLeft > 1);
     };
     let knownWidth: number | undefined;
     const sizes = new ResizeObserver(() => {
@@ -42,16 +42,16 @@ export function HistoryScroller({ history, children }: HistoryScrollerProps) {
     scroller.current?.scrollBy({ left: direction * SCROLL_FRACTION * scroller.current.clientWidth });
   return (
     <>
-      <div className="history-scroller" ref={scroller} data-scrolled={hasEarlier ? "" : undefined}>
+      <div className="history-scroller" ref={scroller} data-scrolled={canScrollBack ? "" : undefined}>
         {children}
       </div>
       <p className="history-axis row wrap apart quiet">
-        {hasEarlier || hasLater ? (
+        {canScrollBack || canScrollForward ? (
           <span className="row">
-            <button type="button" className="strong" {...ariaButtonProps(hasEarlier, () => scroll(-1))}>
+            <button type="button" className="strong" {...ariaButtonProps(canScrollBack, () => scroll(-1))}>
               <span aria-hidden="true">←</span> Earlier
             </button>
-            <button type="button" className="strong" {...ariaButtonProps(hasLater, () => scroll(1))}>
+            <button type="button" className="strong" {...ariaButtonProps(canScrollForward, () => scroll(1))}>
               Later <span aria-hidden="true">→</span>
             </button>
           </span>

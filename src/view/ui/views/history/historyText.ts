@@ -23,14 +23,14 @@ function formatContent(payload: ItemPayload | undefined): string {
 /** Names a value by its price. Versions that the price does not tell apart are numbered. */
 export function formatValue({ values }: ItemHistory, value: number): string {
   const content = formatContent(values[value]);
-  const version = values.slice(0, value + 1).filter((other) => formatContent(other) === content).length;
+  const version = values.slice(0, value + 1).filter((payload) => formatContent(payload) === content).length;
   if (content === "") return `version ${version}`;
   return version === 1 ? content : `${content} v${version}`;
 }
 
 /** Names what a replica holds as the bars name the same value. */
 export function formatCopy(history: ItemHistory | undefined, { payload }: ItemCopy): string {
-  const value = history?.values.findIndex((known) => deepEqual(known, payload)) ?? -1;
+  const value = history?.values.findIndex((candidate) => deepEqual(candidate, payload)) ?? -1;
   return history === undefined || value < 0 ? formatContent(payload) : formatValue(history, value);
 }
 
@@ -64,9 +64,9 @@ export function labelOperation(history: ItemHistory, { kind, value, outcome }: I
 
 export function describeOperation(history: ItemHistory, operation: ItemOperation): string {
   const { client, startedAt, endedAt, retry } = operation;
-  const again = retry === undefined ? "" : `; at ${formatClock(retry.at)} it ${labelRetry(retry)}`;
+  const retryText = retry === undefined ? "" : `; at ${formatClock(retry.at)} it ${labelRetry(retry)}`;
   const end = endedAt === undefined ? "onwards" : `to ${formatClock(endedAt)}`;
-  return `${shownName(client)} ${labelOperation(history, operation)}${labelDetails(operation)}, from ${formatClock(startedAt)} ${end}${again}`;
+  return `${shownName(client)} ${labelOperation(history, operation)}${labelDetails(operation)}, from ${formatClock(startedAt)} ${end}${retryText}`;
 }
 
 function nameOperation(history: ItemHistory, { client, kind, value = 0 }: ItemOperation): string {
@@ -79,9 +79,9 @@ export function describeDot(history: ItemHistory, { bar }: HistoryDot, steps: re
   const index = steps.findIndex((step) => step.bar === bar);
   const [step, previous] = [steps[index], steps[index - 1]];
   if (step === undefined) return "Never takes effect";
-  const after = previous === undefined ? "" : `, after ${nameOperation(history, previous.bar.operation)}`;
+  const orderText = previous === undefined ? "" : `, after ${nameOperation(history, previous.bar.operation)}`;
   const verdict = isUnexplained(step) ? ", not explained" : ", explained";
-  return `${index + 1} of ${steps.length}${after}${bar.operation.kind === "read" ? verdict : ""}`;
+  return `${index + 1} of ${steps.length}${orderText}${bar.operation.kind === "read" ? verdict : ""}`;
 }
 
 /** Judges the user's sequence, without saying whether a better one exists. */
@@ -90,16 +90,20 @@ export function describeSequence(history: ItemHistory, steps: readonly SequenceS
     return "Too many operations overlap to check this history. Choose another product.";
   if (history.total === 0) return "No client has read or written this product yet.";
   if (!steps.some(({ bar }) => bar.operation.kind === "read")) return "There is no read result to explain here.";
-  const wrong = steps.find(isUnexplained);
+  const unexplainedStep = steps.find(isUnexplained);
   const checked = history.total >= MAX_RECORDED_OPERATIONS ? "the recorded part" : "the history so far";
-  if (wrong === undefined) return `This sequence explains every read, so ${checked} is linearizable.`;
-  const { id, client, value = 0 } = wrong.bar.operation;
-  const hasReadSince = history.operations.some((one) => one.client === client && one.kind === "read" && one.id > id);
-  return `${hasReadSince ? "Earlier, " : ""}${shownName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, wrong.held)}.`;
+  if (unexplainedStep === undefined) return `This sequence explains every read, so ${checked} is linearizable.`;
+  const { id, client, value = 0 } = unexplainedStep.bar.operation;
+  const hasReadSince = history.operations.some(
+    (operation) => operation.client === client && operation.kind === "read" && operation.id > id,
+  );
+  return `${hasReadSince ? "Earlier, " : ""}${shownName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, unexplainedStep.held)}.`;
 }
 
 export function describeConflict(history: ItemHistory, conflict: readonly number[], isGuaranteed: boolean): string {
-  const names = history.operations.filter(({ id }) => conflict.includes(id)).map((one) => nameOperation(history, one));
+  const names = history.operations
+    .filter(({ id }) => conflict.includes(id))
+    .map((operation) => nameOperation(history, operation));
   return `${isGuaranteed ? "Guarantee violated" : "Not linearizable"}: no sequence explains ${formatList(names)}.`;
 }
 

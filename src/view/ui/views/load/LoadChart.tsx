@@ -12,7 +12,7 @@ const MIN_AXIS_SECONDS = 30;
 /** A capacity above this multiple of the load is left off the chart, because it would flatten the other curves. */
 const MAX_CAPACITY_RATIO = 5;
 /** Leaves space for an outage's label above the curves. */
-const HEADROOM = 1.25;
+const HEADROOM_FACTOR = 1.25;
 
 const SERIES = [
   { field: "attempts", name: "attempts", note: "including retries" },
@@ -46,7 +46,7 @@ function createScales(samples: readonly LoadSample[]) {
   const capacities = samples.map(({ capacity = 0 }) => capacity).filter((value) => value <= peak * MAX_CAPACITY_RATIO);
   return {
     x: scaleLinear([start, start + span], [0, 100]),
-    y: scaleLinear([0, Math.max(peak, ...capacities) * HEADROOM], [98, 0]),
+    y: scaleLinear([0, Math.max(peak, ...capacities) * HEADROOM_FACTOR], [98, 0]),
   };
 }
 
@@ -56,7 +56,8 @@ export function LoadChart({ samples }: { readonly samples: readonly LoadSample[]
   const latest = outages.at(-1);
   const spans = findRemedySpans(samples);
   const remedies = [...new Set(spans.map(({ remedy }) => remedy))];
-  const trace = (field: "attempts" | "answered") => samples.map((one) => `${x(toSeconds(one.at))},${y(one[field])}`);
+  const trace = (field: "attempts" | "answered") =>
+    samples.map((sample) => `${x(toSeconds(sample.at))},${y(sample[field])}`);
   const baseline = samples.map(({ at }) => `${x(toSeconds(at))},${y(0)}`).reverse();
   const capacitySteps = samples.flatMap(({ at, capacity }) =>
     capacity === undefined ? [] : [-1, 0].map((offset) => `${x(toSeconds(at) + offset)},${y(capacity)}`),

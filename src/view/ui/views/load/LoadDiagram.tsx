@@ -14,18 +14,18 @@ import { OverloadSandboxStory, OverloadStory, UnsupportedStory } from "./Overloa
 import { QueueCounts, QueueLegend, QueueMarks } from "./QueueDetail.tsx";
 import "./overload.css";
 
-const NAME = "Queues and load";
+const DIAGRAM_NAME = "Queues and load";
 
-const askLoad = (session: ClusterSession) => session.ask("load");
+const fetchLoad = (session: ClusterSession) => session.ask("load");
 
 function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
-  const { answer, problem } = useRunQuery(askLoad);
+  const { answer, problem } = useRunQuery(fetchLoad);
   const isExploring = useView(isExploringLesson);
   const limit = useView(({ config }) => answer && config && describeClientLimit(answer, config.workload));
   return (
     <>
       <DiagramFrame
-        name={NAME}
+        name={DIAGRAM_NAME}
         title="Requests per second"
         note={answer && <QueueLegend queues={answer.queues} />}
         detail={(id) => answer && <QueueCounts queues={answer.queues} id={id} />}
@@ -51,13 +51,13 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
 }
 
 export default function LoadDiagram() {
-  const unsupported = useUnsupportedReason("overload");
+  const unsupportedReason = useUnsupportedReason("overload");
   const hasStory = useView(hasDiagramStory) && !isEmbedded();
-  if (unsupported === undefined) return <MeasuredLoad hasStory={hasStory} />;
+  if (unsupportedReason === undefined) return <MeasuredLoad hasStory={hasStory} />;
   return (
     <>
-      <DiagramFrame name={NAME} title={NAME}>
-        <p role="status">{unsupported}</p>
+      <DiagramFrame name={DIAGRAM_NAME} title={DIAGRAM_NAME}>
+        <p role="status">{unsupportedReason}</p>
       </DiagramFrame>
       {hasStory ? <UnsupportedStory /> : null}
     </>

@@ -40,11 +40,11 @@ export function UnsupportedStory() {
 }
 
 function narrateWithReplicas(load: LoadHistory, voters: readonly ReplicaSummary[]): OverloadNarration {
-  const stopped = voters.filter(isStopped);
+  const stoppedVoters = voters.filter(isStopped);
   return narrateOverload(
     load,
-    stopped.map(({ replicaId }) => replicaId),
-    stopped.flatMap(({ replicaId, alive }) => (alive ? replicaId : [])),
+    stoppedVoters.map(({ replicaId }) => replicaId),
+    stoppedVoters.flatMap(({ replicaId, alive }) => (alive ? replicaId : [])),
   );
 }
 
@@ -55,7 +55,7 @@ export function OverloadSandboxStory({ load }: { readonly load: LoadHistory }) {
 export function OverloadStory({ load }: { readonly load: LoadHistory | undefined }) {
   const services = useServices();
   const voters = useVoters();
-  const hasCure = useView(({ config }) => config !== undefined && CURES.some(({ isOn }) => isOn(config)));
+  const hasRemedy = useView(({ config }) => config !== undefined && CURES.some(({ isOn }) => isOn(config)));
   if (load === undefined) return <DiagramStory sentence="Queues and load" reason="" />;
   const { phase, ...story } = narrateWithReplicas(load, voters);
   if (phase === "idle" || phase === "unlimited")
@@ -75,7 +75,7 @@ export function OverloadStory({ load }: { readonly load: LoadHistory | undefined
   const target = voters.find(isStopped) ?? voters.findLast(({ role }) => role !== "leader") ?? voters[0];
   return (
     <DiagramStory {...story} question={QUESTIONS[phase]}>
-      {hasCure || phase === "failing" || phase === "recovered" ? <CureButtons /> : null}
+      {hasRemedy || phase === "failing" || phase === "recovered" ? <CureButtons /> : null}
       {phase === "failing" || target === undefined ? null : <FaultButton replica={target} />}
     </DiagramStory>
   );

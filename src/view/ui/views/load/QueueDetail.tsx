@@ -42,26 +42,26 @@ export function QueueCounts({ queues, id }: QueueProps): ReactNode {
 }
 
 export function QueueMarks({ queues, id }: QueueProps): ReactNode {
-  const perMark = countRequestsPerMark(queues);
+  const requestsPerMark = countRequestsPerMark(queues);
   const { waiting = 0, abandoned = 0 } = queues.find(({ replicaId }) => replicaId === id) ?? {};
-  const crosses = Math.ceil(abandoned / perMark);
+  const crossCount = Math.ceil(abandoned / requestsPerMark);
   return (
     <svg className="overload-queue" viewBox={`0 0 ${COLUMNS} ${ROWS}`} aria-hidden="true">
-      <path className="overload-abandoned" d={traceMarks(0, crosses, CROSS)} />
-      <path d={traceMarks(crosses, Math.ceil(waiting / perMark), SQUARE)} />
+      <path className="overload-abandoned" d={traceMarks(0, crossCount, CROSS)} />
+      <path d={traceMarks(crossCount, Math.ceil(waiting / requestsPerMark), SQUARE)} />
     </svg>
   );
 }
 
 export function QueueLegend({ queues }: { readonly queues: readonly ReadQueue[] }): ReactNode {
-  const perMark = countRequestsPerMark(queues);
+  const requestsPerMark = countRequestsPerMark(queues);
   return (
     <p className="overload-legend quiet" aria-hidden="true">
       <span>■ queued</span>
       <span>
         <b className="warning bold">×</b> queued, but the client gave up
       </span>
-      {perMark > 1 ? <span>1 mark = {perMark} requests</span> : null}
+      {requestsPerMark > 1 ? <span>1 mark = {requestsPerMark} requests</span> : null}
     </p>
   );
 }

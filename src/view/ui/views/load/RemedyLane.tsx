@@ -3,7 +3,7 @@ import type { RemedySpan } from "./loadSeries.ts";
 
 export const LANE_HEIGHT_EM = 1.1;
 /** The share of the plot's width that each letter of a label needs to fit before its bar. */
-const LETTER_PERCENT = 2.7;
+const CHARACTER_WIDTH_PERCENT = 2.7;
 
 interface RemedyLaneProps {
   readonly spans: readonly RemedySpan[];
@@ -17,7 +17,7 @@ export function RemedyLane({ spans, lane, x }: RemedyLaneProps) {
   const [first] = spans;
   if (first === undefined) return null;
   const top = `${-(lane + 1) * LANE_HEIGHT_EM}em`;
-  const isBefore = x(first.from) > LETTER_PERCENT * first.remedy.length;
+  const fitsBefore = x(first.from) > CHARACTER_WIDTH_PERCENT * first.remedy.length;
   return (
     <g className="overload-remedy">
       {spans.map(({ from, to }) => (
@@ -29,9 +29,9 @@ export function RemedyLane({ spans, lane, x }: RemedyLaneProps) {
       <text
         x={`${x(first.from)}%`}
         y={top}
-        dx={isBefore ? "-0.3em" : "0.3em"}
+        dx={fitsBefore ? "-0.3em" : "0.3em"}
         dy="0.8em"
-        textAnchor={isBefore ? "end" : "start"}
+        textAnchor={fitsBefore ? "end" : "start"}
       >
         {first.remedy}
       </text>

@@ -27,11 +27,11 @@ function useLogTable(): LogTable | undefined {
   const minColumns = useView((state) => (selectSceneDiagram(state) === undefined ? columns : 0));
   const [table, setTable] = useState<LogTable>();
   useEffect(() => {
-    let shown: LogTable | undefined;
+    let shownTable: LogTable | undefined;
     return frames.subscribe((frame) => {
       const next = buildLogTable(frame, minColumns);
-      shown = shown === undefined ? next : keepIfEqual(shown, next);
-      setTable(shown);
+      shownTable = shownTable === undefined ? next : keepIfEqual(shownTable, next);
+      setTable(shownTable);
     });
   }, [frames, minColumns]);
   return table;

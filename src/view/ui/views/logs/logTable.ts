@@ -65,7 +65,7 @@ function chooseColumns(
       0,
       ...replicas.map(({ lastLogIndex, deletedRanges }) => Math.max(lastLogIndex, deletedRanges.at(-1)?.to ?? 0)),
     ) + 1;
-  if (end <= MAX_LOG_COLUMNS) return Array.from({ length: end }, (_, at) => ({ from: at + 1, to: at + 1 }));
+  if (end <= MAX_LOG_COLUMNS) return Array.from({ length: end }, (_, index) => ({ from: index + 1, to: index + 1 }));
   const changes = replicas.flatMap(({ termRanges, deletedRanges, lastLogIndex, status }) => [
     ...deletedRanges.flatMap(({ from, to }) => [from, to + 1]),
     ...termRanges.map(({ from }) => from),
@@ -74,8 +74,10 @@ function chooseColumns(
   ]);
   const indices = new Set([1, ...changes, ...nextIndices].filter((index) => index > 0));
   for (let index = end; indices.size < minColumns; index -= 1) indices.add(index);
-  const starts = [...indices].sort((a, b) => a - b);
-  return starts.map((from, at) => ({ from, to: (starts[at + 1] ?? from + 1) - 1 })).slice(-MAX_LOG_COLUMNS);
+  const startIndices = [...indices].sort((a, b) => a - b);
+  return startIndices
+    .map((from, index) => ({ from, to: (startIndices[index + 1] ?? from + 1) - 1 }))
+    .slice(-MAX_LOG_COLUMNS);
 }
 
 function findNote(
@@ -85,9 +87,12 @@ function findNote(
 ): string | undefined {
   const { replicaId: id, alive, status } = replica;
   if (!alive) return undefined;
-  const isDisconnected = (from: ReplicaId, to: ReplicaId) => cuts.some((cut) => cut.from === from && cut.to === to);
-  const others = replicas.map(({ replicaId }) => replicaId).filter((other) => other !== id);
-  if (others.length > 0 && others.every((other) => isDisconnected(id, other) && isDisconnected(other, id)))
+  const isDisconnected = (from: ReplicaId, to: ReplicaId) => cuts.some((link) => link.from === from && link.to === to);
+  const otherIds = replicas.map(({ replicaId }) => replicaId).filter((otherReplica) => otherReplica !== id);
+  if (
+    otherIds.length > 0 &&
+    otherIds.every((otherReplica) => isDisconnected(id, otherReplica) && isDisconnected(otherReplica, id))
+  )
     return "isolated";
   if (status.conditions.paused) return "paused";
   if (status.conditions.refusesWrites && status.role !== "leader") return "stalled";

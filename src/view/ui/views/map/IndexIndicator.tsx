@@ -17,7 +17,7 @@ export function IndexIndicator({ replicaId }: { readonly replicaId: ReplicaId })
     if (!isShown || container.current === null) return undefined;
     const figure = createIndexFigure(container.current);
     const unsubscribe = frames.subscribe((frame) => {
-      const replica = frame.replicas.find((one) => one.replicaId === replicaId);
+      const replica = frame.replicas.find((candidate) => candidate.replicaId === replicaId);
       figure.draw(replica && describeIndexState(replica, frame, withheld));
     });
     return () => {

@@ -5,7 +5,7 @@ import type { ReplicaItemState } from "../../../../model/protocol/replication/re
 import { CanvasSurface, prepareCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { paintStateIcon } from "./itemStateIcons.ts";
 
-const SIDE = 18;
+const ICON_SIDE = 18;
 
 /** Has no accessible name, because it always accompanies a text label. */
 export function ItemStateIcon({ holding }: { readonly holding: ReplicaItemState }) {
@@ -15,12 +15,12 @@ export function ItemStateIcon({ holding }: { readonly holding: ReplicaItemState 
     const paint = () => {
       const context = prepareCanvas(element, surface);
       if (context === null) return;
-      context.translate(SIDE / 2, SIDE / 2);
+      context.translate(ICON_SIDE / 2, ICON_SIDE / 2);
       paintStateIcon(context, holding, 6, surface.palette);
     };
-    const surface = new CanvasSurface(element, paint, { usual: { width: SIDE, height: SIDE } });
+    const surface = new CanvasSurface(element, paint, { usual: { width: ICON_SIDE, height: ICON_SIDE } });
     paint();
     return () => surface.destroy();
   }, [holding]);
-  return <canvas className="fixed" style={{ width: SIDE, height: SIDE }} ref={canvas} />;
+  return <canvas className="fixed" style={{ width: ICON_SIDE, height: ICON_SIDE }} ref={canvas} />;
 }

@@ -23,8 +23,8 @@ function describeAccuracy(
     return `On average, ${formatPercent(Math.round(arrangement.kept * 100) / 100)} of an item’s five nearest neighbours are among its ten nearest on the map.`;
   if (plane === undefined) return "";
   const [first, second] = plane.shares;
-  const seen = Math.round((first + second) * 1_000) / 1_000;
-  return `These two principal components explain ${formatPercent(seen)} of the variance.`;
+  const shownVariance = Math.round((first + second) * 1_000) / 1_000;
+  return `These two principal components explain ${formatPercent(shownVariance)} of the variance.`;
 }
 
 /** The states that the plain drawing explains. The others come and go with every write. */
@@ -33,19 +33,19 @@ const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing
 function Legend({ scene }: { readonly scene: MapScene }) {
   const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const replicas = scene.model.holdings?.replicas ?? [];
-  const used = STATES_WITH_ICONS.filter(
-    (holding) =>
-      (showsProtocolMarks || PERSISTENT_STATES.includes(holding)) &&
-      replicas.some(({ replicaId }) => scene.model.countOf(replicaId, holding) > 0),
+  const usedStates = STATES_WITH_ICONS.filter(
+    (itemState) =>
+      (showsProtocolMarks || PERSISTENT_STATES.includes(itemState)) &&
+      replicas.some(({ replicaId }) => scene.model.countOf(replicaId, itemState) > 0),
   );
   // If there are only normal items, no legend is needed.
-  if (used.every((holding) => holding === "held")) return null;
+  if (usedStates.every((itemState) => itemState === "held")) return null;
   return (
     <ul className="gap-4 line wrap" aria-label="Map legend">
-      {used.map((holding) => (
-        <li key={holding} className="row">
-          <ItemStateIcon holding={holding} />
-          {ITEM_STATE_LABELS[holding]}
+      {usedStates.map((itemState) => (
+        <li key={itemState} className="row">
+          <ItemStateIcon holding={itemState} />
+          {ITEM_STATE_LABELS[itemState]}
         </li>
       ))}
     </ul>

@@ -59,17 +59,19 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
   const stage = useStore(scene.store, (state) => state.stage);
   const zoom = useStore(scene.store, (state) => state.zoom);
   const large = useStore(scene.store, (state) => state.large);
-  const isDown = useView(({ replicas }) => replicas.some((known) => known.replicaId === large && !known.alive));
+  const isDown = useView(({ replicas }) =>
+    replicas.some((candidate) => candidate.replicaId === large && !candidate.alive),
+  );
   useEffect(() => {
-    const made = new InteractiveMap({
+    const created = new InteractiveMap({
       scene,
       look,
       surface: present(surface.current, "the map's surface"),
       canvas: present(canvas.current, "the map's canvas"),
     });
-    onMap(made);
+    onMap(created);
     return () => {
-      made.destroy();
+      created.destroy();
       onMap(undefined);
     };
   }, [scene, look, onMap]);
@@ -82,7 +84,7 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
     scene.services.store.getState().closePanel();
     requestAnimationFrame(() => surface.current?.scrollIntoView({ block: "nearest" }));
   }, [scene, map, mark]);
-  const words =
+  const text =
     isDown && large !== "all"
       ? `${shownName(large)} is down, so it has nothing in memory.`
       : describeMapStatus(stage, scene.model.size === 0);
@@ -106,9 +108,9 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
         <canvas className="block wide tall" ref={canvas} />
         <span className="map-middle" aria-hidden="true" />
       </div>
-      {words === undefined ? null : (
+      {text === undefined ? null : (
         <div className="map-state cover quiet rows gap-0 to-middle pad-y-4 pad-x-4">
-          <p role="status">{words}</p>
+          <p role="status">{text}</p>
           {stage.kind === "laying" ? <progress max={1} value={stage.share} aria-label="Layout progress" /> : null}
         </div>
       )}

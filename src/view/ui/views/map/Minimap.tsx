@@ -16,12 +16,12 @@ import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 
 const ICON_RADIUS = 3;
-const MARGIN = 6;
+const MARGIN_PX = 6;
 
 /** Repaints the minimap on every change until the returned function is called. */
-function keepPainted(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElement): () => void {
+function startRepainting(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElement): () => void {
   let map: MapCanvas;
-  let painted = "";
+  let paintedKey = "";
   const resize = () => {
     const { size, resolution, palette } = surface;
     // Normal items are pale on a small map, so that missing and wrong items stand out.
@@ -30,17 +30,17 @@ function keepPainted(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElem
       { size, resolution, palette: { ...palette, lineStrong: palette.settled } },
       ICON_RADIUS,
     );
-    painted = "";
+    paintedKey = "";
     scene.repaint();
   };
   const paint = (model: MapModel) => {
     const { width, height } = map;
     if (!model.isLaidOut) return false;
     // When the large map moves, the small one stays the same and need not be drawn again.
-    const look = model.keyOf(replica);
-    if (look === painted) return false;
-    painted = look;
-    map.paint(model.pointsOf(replica), fitExtent(model.extent, width, height, MARGIN, model.isOfColours), false);
+    const key = model.keyOf(replica);
+    if (key === paintedKey) return false;
+    paintedKey = key;
+    map.paint(model.pointsOf(replica), fitExtent(model.extent, width, height, MARGIN_PX, model.isOfColours), false);
     return false;
   };
   const surface = new CanvasSurface(canvas, resize, { mostResolution: MAP_RESOLUTION });
@@ -52,13 +52,13 @@ function keepPainted(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElem
   };
 }
 
-function describeMinimap(model: MapModel, replicaId: ReplicaId, alive: boolean): string {
-  if (!alive) return `Map of ${shownName(replicaId)}: down`;
-  const told = STATES_WITH_ICONS.flatMap((holding) => {
-    const found = model.countOf(replicaId, holding);
-    return found === 0 ? [] : [`${formatCount(found)} ${ITEM_STATE_LABELS[holding]}`];
+function describeMinimap(model: MapModel, replicaId: ReplicaId, isAlive: boolean): string {
+  if (!isAlive) return `Map of ${shownName(replicaId)}: down`;
+  const descriptions = STATES_WITH_ICONS.flatMap((itemState) => {
+    const count = model.countOf(replicaId, itemState);
+    return count === 0 ? [] : [`${formatCount(count)} ${ITEM_STATE_LABELS[itemState]}`];
   });
-  return `Map of ${shownName(replicaId)}: ${told.length === 0 ? "nothing" : told.join(", ")}`;
+  return `Map of ${shownName(replicaId)}: ${descriptions.length === 0 ? "nothing" : descriptions.join(", ")}`;
 }
 
 interface MinimapProps {
@@ -67,7 +67,7 @@ interface MinimapProps {
 }
 
 function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: boolean; readonly isLarge: boolean } {
-  const alive = useView(({ replicas }) => replicas.some((one) => one.replicaId === replicaId && one.alive));
+  const alive = useView(({ replicas }) => replicas.some((replica) => replica.replicaId === replicaId && replica.alive));
   const isLarge = useStore(scene.store, ({ large }) => large === replicaId);
   // Makes React render again for each version of the model, from which the numbers of missing items are read.
   useStore(scene.store, (state) => state.version);
@@ -77,7 +77,10 @@ function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: 
 export function Minimap({ scene, replicaId }: MinimapProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { alive, isLarge } = useMinimapState({ scene, replicaId });
-  useEffect(() => keepPainted(scene, replicaId, present(canvas.current, "a small map's canvas")), [scene, replicaId]);
+  useEffect(
+    () => startRepainting(scene, replicaId, present(canvas.current, "a small map's canvas")),
+    [scene, replicaId],
+  );
   return (
     <canvas
       className="map-small block box"
@@ -92,7 +95,7 @@ export function Minimap({ scene, replicaId }: MinimapProps): ReactNode {
 
 export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
   const { alive, isLarge } = useMinimapState({ scene, replicaId });
-  const lacks = describeReplicaGaps(scene.model, { replicaId, alive });
+  const gapsText = describeReplicaGaps(scene.model, { replicaId, alive });
   return (
     <button
       type="button"
@@ -102,7 +105,7 @@ export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
       onClick={() => scene.choose(replicaId)}
     >
       <span className="only-read">{shownName(replicaId)}’s map:</span>{" "}
-      <span className={lacks.includes("lost") ? "lost strong" : undefined}>{lacks}</span>
+      <span className={gapsText.includes("lost") ? "lost strong" : undefined}>{gapsText}</span>
     </button>
   );
 }

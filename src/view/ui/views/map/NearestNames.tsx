@@ -21,11 +21,11 @@ export function NearestNames({ scene, asked, isTold, isOwn }: NearestNamesProps)
   useView((state) => state.query);
   useView((state) => state.comparison);
   useStore(scene.store);
-  const lit = asked(scene.model)?.lit ?? [];
-  const notes = lit.filter(({ note }) => note !== "").map(({ name, note }) => `${name} ${note}.`);
-  const names = lit.length === 0 ? "" : `Nearest: ${formatList(lit.map(({ name }) => name))}.`;
-  const marked = scene.model.positions.get(useView(selectMarkedResult) ?? "");
-  const mark = marked === undefined ? "" : `Marked: ${scene.model.nameAt(marked)}. `;
+  const highlights = asked(scene.model)?.lit ?? [];
+  const notes = highlights.filter(({ note }) => note !== "").map(({ name, note }) => `${name} ${note}.`);
+  const names = highlights.length === 0 ? "" : `Nearest: ${formatList(highlights.map(({ name }) => name))}.`;
+  const markedPosition = scene.model.positions.get(useView(selectMarkedResult) ?? "");
+  const mark = markedPosition === undefined ? "" : `Marked: ${scene.model.nameAt(markedPosition)}. `;
   return (
     <p className={isTold ? "only-read" : "map-nearest"}>
       {/* Only the names are in the live region, because the items' replication states change constantly. */}

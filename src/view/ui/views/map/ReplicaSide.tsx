@@ -59,11 +59,11 @@ function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps)
   const { replicaId, alive, recall, outOf, items, faults } = search;
   const top = items.find(({ isReturned }) => isReturned);
   // The picture and the headline already say what the index missed.
-  const others = summarizeSearchFaults({ alive, faults: { ...faults, skipped: 0, moved: 0 } });
+  const faultsText = summarizeSearchFaults({ alive, faults: { ...faults, skipped: 0, moved: 0 } });
   return (
     <>
       <p className={`target-recall bold ${recall < outOf ? "warning" : ""}`}>{describeRecall(search)}</p>
-      {alive && others !== "correct" ? <p className="target-detail">{others}</p> : null}
+      {alive && faultsText !== "correct" ? <p className="target-detail">{faultsText}</p> : null}
       {top === undefined ? null : (
         <p>
           Top result: <b>{top.name}</b>
@@ -128,7 +128,7 @@ export function ReplicaSide({
   const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
   const isHighlighted = useHighlightedMember() === replicaId;
   const isStuck = isDeadEnd(search) && !hasTwoModels;
-  const isOver = playback.hops === Number.POSITIVE_INFINITY;
+  const isFinished = playback.hops === Number.POSITIVE_INFINITY;
   const name = shownName(replicaId);
   const start = route?.stops[0];
   return (
@@ -156,11 +156,11 @@ export function ReplicaSide({
       />
       <div className="target-text">
         {alive ? <SearchCost search={search} /> : null}
-        {isOver || !alive ? (
+        {isFinished || !alive ? (
           <Outcome search={search} route={route} target={target} isStuck={isStuck} hasTwoModels={hasTwoModels} />
         ) : null}
-        {isOver ? <Transcript search={search} /> : null}
-        {isOver || start === undefined ? null : (
+        {isFinished ? <Transcript search={search} /> : null}
+        {isFinished || start === undefined ? null : (
           <p className="quiet">
             {name}’s search starts at {startName === "" ? "an item" : <b className="ink">{startName}</b>}, with
             similarity {formatSimilarity(start.score, target.decimals)}.

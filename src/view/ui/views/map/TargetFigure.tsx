@@ -37,19 +37,19 @@ interface HopProps {
 }
 
 /** One hop of the path. Its arrowhead is in the middle, where no mark hides it. */
-function Hop({ curve, size, durationMs }: HopProps): ReactNode {
+function PathHop({ curve, size, durationMs }: HopProps): ReactNode {
   const middle = Math.floor(curve.length / 2);
-  const [first, before, at] = [curve[0], curve[middle - 1], curve[middle]];
-  if (first === undefined || before === undefined || at === undefined) return null;
-  const degrees = (Math.atan2(at.y - before.y, at.x - before.x) * 180) / Math.PI;
+  const [first, beforeMiddle, midpoint] = [curve[0], curve[middle - 1], curve[middle]];
+  if (first === undefined || beforeMiddle === undefined || midpoint === undefined) return null;
+  const degrees = (Math.atan2(midpoint.y - beforeMiddle.y, midpoint.x - beforeMiddle.x) * 180) / Math.PI;
   return (
     <g className="target-hop" style={{ animationDuration: `${durationMs}ms` }}>
       <path className="target-route" d={drawCurve(curve) ?? ""} pathLength={1} strokeWidth={size * 0.5} />
-      {distance(first, at) < 3 * size ? null : (
+      {distance(first, midpoint) < 3 * size ? null : (
         <path
           className="target-arrow"
           d="M-1-.9L1.2 0L-1 .9Z"
-          transform={`translate(${at.x} ${at.y}) rotate(${degrees}) scale(${size})`}
+          transform={`translate(${midpoint.x} ${midpoint.y}) rotate(${degrees}) scale(${size})`}
         />
       )}
     </g>
@@ -68,11 +68,11 @@ interface LabelsProps {
 }
 
 function Labels({ labels, taken, size: { width, height, em } }: LabelsProps): ReactNode {
-  const placed: Box[] = [];
+  const placedBoxes: Box[] = [];
   return labels.map(({ at, text }) => {
     const size = { width: text.length * CHARACTER_WIDTH * em, height: em };
-    const box = placeLabelBeside(at, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placed]);
-    placed.push(box);
+    const box = placeLabelBeside(at, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placedBoxes]);
+    placedBoxes.push(box);
     return (
       <text key={text} className="bold" {...centreOf(box)}>
         {text}
@@ -134,33 +134,35 @@ export function TargetFigure({
   const web = useMemo(() => graph?.map(({ from, to }) => drawCurve([from, to].map(locate))).join(""), [graph, locate]);
 
   const { hops, hopMs } = playback;
-  const isOver = hops === Number.POSITIVE_INFINITY;
+  const isFinished = hops === Number.POSITIVE_INFINITY;
   const stops = route?.stops.slice(0, hops + 1) ?? [];
   const curves = pairs(stops, trace);
   const links = route?.links.filter(({ hop }) => hop < hops) ?? [];
-  const marked = isOver ? items : [];
-  const [start, end] = [stops[0], isOver && isDeadEnd ? stops.at(-1) : undefined];
-  const bestMissed = marked.find(({ mark }) => mark === "skipped");
+  const markedItems = isFinished ? items : [];
+  const [start, end] = [stops[0], isFinished && isDeadEnd ? stops.at(-1) : undefined];
+  const bestMissedItem = markedItems.find(({ mark }) => mark === "skipped");
   const labels = [
     ...(start ? [{ at: locate(start), text: "start" }] : []),
     ...(end ? [{ at: locate(end), text: "dead end" }] : []),
-    ...(end && bestMissed ? [{ at: locate(bestMissed), text: "missed" }] : []),
+    ...(end && bestMissedItem ? [{ at: locate(bestMissedItem), text: "missed" }] : []),
     ...(hops === 0 ? [{ at: centre, text: "query" }] : []),
   ];
   const ringLabels: Label[] = [];
   for (const { score, radius } of diameter < MIN_EMS_FOR_SCALE * em ? [] : target.rings) {
-    const at = { x: centre.x, y: centre.y - radius * scale };
+    const point = { x: centre.x, y: centre.y - radius * scale };
     // On a small target, the labels of neighbouring rings would overlap.
-    const hasRoom = at.y > 0.6 * em && (ringLabels.at(-1)?.at.y ?? centre.y) - at.y > 1.2 * em;
-    if (hasRoom) ringLabels.push({ at, text: String(score).replace("-", "−") });
+    const fitsLabel = point.y > 0.6 * em && (ringLabels.at(-1)?.at.y ?? centre.y) - point.y > 1.2 * em;
+    if (fitsLabel) ringLabels.push({ at: point, text: String(score).replace("-", "−") });
   }
   const outermost = ringLabels.pop();
   if (outermost !== undefined) ringLabels.push({ ...outermost, text: `similarity ${outermost.text}` });
-  const taken = [
+  const occupiedBoxes = [
     boxCentredAt(centre, { width: 2 * em, height: end ? 4 * em : em }),
     ...curves.flat().map((point) => boxCentredAt(point, { width: markSize, height: markSize })),
     ...ringLabels.map(({ at, text }) => boxCentredAt(at, { width: text.length * CHARACTER_WIDTH * em, height: em })),
-    ...[...marked, ...stops].map((node) => boxCentredAt(locate(node), { width: 3 * markSize, height: 3 * markSize })),
+    ...[...markedItems, ...stops].map((node) =>
+      boxCentredAt(locate(node), { width: 3 * markSize, height: 3 * markSize }),
+    ),
   ];
   return (
     <div className="target-figure" ref={observe}>
@@ -187,9 +189,9 @@ export function TargetFigure({
         ))}
         <Mark shape="query" {...centre} size={markSize} />
         {curves.map((curve, hop) => (
-          <Hop key={hop} curve={curve} size={markSize} durationMs={isOver ? 0 : hopMs} />
+          <PathHop key={hop} curve={curve} size={markSize} durationMs={isFinished ? 0 : hopMs} />
         ))}
-        <Labels labels={labels} taken={taken} size={size} />
+        <Labels labels={labels} taken={occupiedBoxes} size={size} />
         {stops.map((stop, hop) => (
           <Mark
             key={hop}
@@ -199,7 +201,7 @@ export function TargetFigure({
             size={markSize}
           />
         ))}
-        {marked.map((item) => (
+        {markedItems.map((item) => (
           <Mark
             key={item.id}
             shape={getItemShape(item)}

@@ -106,9 +106,9 @@ export function TargetLegend({ searches, isRevealed, hasHops }: TargetLegendProp
       ) : null}
       {hasGraph && !isRevealed ? <LegendEntry shape="link">link between similar vectors</LegendEntry> : null}
       {hasPath && isRevealed ? <LegendEntry shape="link">link checked</LegendEntry> : null}
-      {[...marks].map(([shape, marked]) => (
+      {[...marks].map(([shape, markedItems]) => (
         <LegendEntry key={shape} shape={shape}>
-          {formatList([...new Set(marked.map(describeItemMark))], "or")}
+          {formatList([...new Set(markedItems.map(describeItemMark))], "or")}
         </LegendEntry>
       ))}
     </ul>

@@ -23,9 +23,9 @@ export const BASELINE_RATIO = 0.77;
 
 export interface AreaLabelStyle {
   /**
-   * Returns each point's label, or an empty string. `reach` is the radius of the shading around a point, in CSS pixels.
+   * Returns each point's label, or an empty string. `regionRadius` is the radius of the shading around a point, in CSS pixels.
    */
-  readonly islandsOf: (model: MapModel, points: readonly AreaPoint[], reach: number) => readonly string[];
+  readonly islandsOf: (model: MapModel, points: readonly AreaPoint[], regionRadius: number) => readonly string[];
   readonly sizeOf: (context: MapPaintContext, island: string) => { readonly width: number; readonly height: number };
   /** Draws the name of an island. `left` is the left end of its baseline. */
   readonly paint: (context: MapPaintContext, island: string, left: Point) => void;
@@ -39,7 +39,7 @@ export interface AreaPoint extends Point {
   readonly position: number;
 }
 
-function sizeOn({ width, height, unit }: MapPaintContext): number {
+function fontSizeFor({ width, height, unit }: MapPaintContext): number {
   return clampBetween(FONT_SIZE.least, (FONT_SIZE.share * Math.sqrt(width * height)) / unit, FONT_SIZE.most);
 }
 
@@ -55,11 +55,11 @@ export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
   // With two embedding spaces, every category is in two places, and the spaces have titles instead.
   islandsOf: (model, points) => points.map(({ position }) => (model.spaces ? "" : categoryLabelAt(model, position))),
   sizeOf: (context, kind) => {
-    const size = sizeOn(context);
+    const size = fontSizeFor(context);
     return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.unit };
   },
   paint: (context, kind, left) =>
-    paintText(context, kind, left, { size: sizeOn(context), colour: context.colours.ink }),
+    paintText(context, kind, left, { size: fontSizeFor(context), colour: context.colours.ink }),
   isNeeded: false,
 };
 
@@ -79,7 +79,7 @@ interface AnchoredName extends PlacedMapLabel {
 
 export class AreaLabels {
   readonly #style: AreaLabelStyle;
-  #home: MapTransform | undefined;
+  #baseTransform: MapTransform | undefined;
   #key: string | undefined;
   #names: readonly AnchoredName[] = [];
 
@@ -87,57 +87,57 @@ export class AreaLabels {
     this.#style = style;
   }
 
-  /** The names of the islands, with their boxes for the current zoom and position of the map, and its `reach`. */
+  /** The names of the islands, with their boxes for the current zoom and position of the map, and its `regionRadius`. */
   at(
     context: MapPaintContext,
     model: MapModel,
     map: NamedMap,
     fit: MapTransform,
-    reach: number,
+    regionRadius: number,
   ): readonly PlacedMapLabel[] {
     const { home } = map;
     const key = this.#style.keyOf?.();
     // The positions are computed again for another window, layout or theme.
-    if (this.#home !== home || this.#key !== key) {
-      this.#home = home;
+    if (this.#baseTransform !== home || this.#key !== key) {
+      this.#baseTransform = home;
       this.#key = key;
-      this.#names = this.#placed(context, model, map);
+      this.#names = this.#placeLabels(context, model, map);
     }
-    const zoomed = ({ x, y }: Point) => ({
+    const applyZoom = ({ x, y }: Point) => ({
       x: ((x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX,
       y: ((y - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY,
     });
     // Move each label with its anchor point, and outwards as the shading grows, so that it stays at its area's edge.
     return this.#names.flatMap(({ anchor, island, ...name }) => {
       const middle = centreOf(name);
-      const stretch = (reach - map.reach) / Math.max(1, distance(anchor, middle));
-      const { x, y } = zoomed(anchor);
-      const moved = {
+      const shiftRatio = (regionRadius - map.reach) / Math.max(1, distance(anchor, middle));
+      const { x, y } = applyZoom(anchor);
+      const movedLabel = {
         ...name,
-        x: x + name.x - anchor.x + (middle.x - anchor.x) * stretch,
-        y: y + name.y - anchor.y + (middle.y - anchor.y) * stretch,
+        x: x + name.x - anchor.x + (middle.x - anchor.x) * shiftRatio,
+        y: y + name.y - anchor.y + (middle.y - anchor.y) * shiftRatio,
       };
-      const box = keepLabelVisible(moved, zoomed(island), context);
+      const box = keepLabelVisible(movedLabel, applyZoom(island), context);
       return box === undefined ? [] : { ...name, ...box };
     });
   }
 
-  #placed(
+  #placeLabels(
     context: MapPaintContext,
     model: MapModel,
     { home, reach, taken, standings }: NamedMap,
   ): readonly AnchoredName[] {
-    const shown = Array.from({ length: model.size }, (_, position) => position)
+    const shownPoints = Array.from({ length: model.size }, (_, position) => position)
       .filter((position) => (standings[position] ?? 0) > 0)
       .map((position) => ({ ...itemPixel(model.places, position, home), position }));
-    const islands = this.#style.islandsOf(model, shown, reach);
-    const points = shown.map(({ x, y }, at) => ({ x, y, kind: islands[at] ?? "" }));
+    const islands = this.#style.islandsOf(model, shownPoints, reach);
+    const points = shownPoints.map(({ x, y }, index) => ({ x, y, kind: islands[index] ?? "" }));
     const { width, height } = context;
-    const room = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
-    return placeCategoryLabels(points, room, (island) => this.#style.sizeOf(context, island)).map((name) => {
-      const own = points.filter(({ kind }) => kind === name.name);
-      const [anchor = centreOf(name)] = own.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));
-      return { ...name, anchor, island: centroid(own) };
+    const labelArea = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
+    return placeCategoryLabels(points, labelArea, (island) => this.#style.sizeOf(context, island)).map((name) => {
+      const islandPoints = points.filter(({ kind }) => kind === name.name);
+      const [anchor = centreOf(name)] = islandPoints.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));
+      return { ...name, anchor, island: centroid(islandPoints) };
     });
   }
 }

@@ -38,11 +38,13 @@ export function fitMapToWindow(model: MapModel, mapWindow: MapWindow): MapTransf
   if (model.spaces !== undefined) return fitSpaces(model, mapWindow);
   const { places, count } = model.frame;
   const window = { width, height, margin: reach + 8, taken, reach };
-  const known = model.turn === NO_ROTATION ? undefined : model.turn;
+  const currentRotation = model.turn === NO_ROTATION ? undefined : model.turn;
   // Keep the rotation fixed in a lesson, where on a phone the map's height varies with the text below it.
   const low = { ...window, height: Math.min(height, MIN_HEIGHT_RATIO * width) };
-  const before = isTold ? (known ?? chooseMapOrientation(places, count, low).turn) : known;
-  const { turn, fit } = chooseMapOrientation(places, count, window, before, isTold);
+  const preferredRotation = isTold
+    ? (currentRotation ?? chooseMapOrientation(places, count, low).turn)
+    : currentRotation;
+  const { turn, fit } = chooseMapOrientation(places, count, window, preferredRotation, isTold);
   model.turnTo(turn);
   return fit;
 }

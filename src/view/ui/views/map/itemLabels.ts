@@ -15,14 +15,14 @@ const ICON_RADIUS = 11;
 export type MapItemLabel = ItemLabel & HighlightedItem;
 type PlacedItemLabel = MapItemLabel & { readonly box: Box };
 
-export function measureItemLabel(context: MapPaintContext, item: HighlightedItem, at: Point): MapItemLabel {
+export function measureItemLabel(context: MapPaintContext, item: HighlightedItem, point: Point): MapItemLabel {
   const { name, note } = item;
   const width = Math.max(
     measureTextWidth(context, name, { size: NAME_SIZE }),
     measureTextWidth(context, note, { size: NOTE_SIZE }),
   );
   const height = 1.25 * (note === "" ? NAME_SIZE : NAME_SIZE + NOTE_SIZE) * context.unit;
-  return { ...item, ...at, width: width + 2 * PADDING * context.unit, height };
+  return { ...item, ...point, width: width + 2 * PADDING * context.unit, height };
 }
 
 /** Draws the line from an item to its label. */

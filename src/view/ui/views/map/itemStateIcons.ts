@@ -7,7 +7,7 @@ import { STATES_BY_SEVERITY } from "../../../layout/search/mapLayout.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 
 /** In paint order: the most severe state comes last, so that it is on top. */
-export const STATES_WITH_ICONS = STATES_BY_SEVERITY.filter((holding) => holding !== "absent");
+export const STATES_WITH_ICONS = STATES_BY_SEVERITY.filter((itemState) => itemState !== "absent");
 
 export const ITEM_STATE_LABELS: Readonly<Record<ReplicaItemState, string>> = {
   absent: "not here",
@@ -25,7 +25,7 @@ export const ITEM_STATE_LABELS: Readonly<Record<ReplicaItemState, string>> = {
 /** Paints the icon centred on the origin. */
 export function paintStateIcon(
   context: CanvasRenderingContext2D,
-  holding: ReplicaItemState,
+  itemState: ReplicaItemState,
   radius: number,
   colours: Palette,
 ): void {
@@ -54,7 +54,7 @@ export function paintStateIcon(
     context.stroke();
   };
   context.setLineDash([]);
-  switch (holding) {
+  switch (itemState) {
     case "absent":
       return;
     case "held":
@@ -108,7 +108,7 @@ export function paintStateIcon(
       context.setLineDash([1.5, 2]);
       stroke(colours.ink3, 1.5);
       context.setLineDash([]);
-      if (holding === "unconfirmed") return;
+      if (itemState === "unconfirmed") return;
       bar(inner);
       stroke(colours.ink3, 1.5);
       return;

@@ -3,30 +3,32 @@ import type { ReplicaItemState } from "../../../../model/protocol/replication/re
 import { formatNames } from "../../../store/format.ts";
 import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 
-const WORDS: Readonly<Record<Exclude<ReplicaItemState, "held">, (where: string) => string>> = {
-  absent: (where) => `is not on ${where}`,
-  missing: (where) => `has not reached ${where} yet`,
-  unsearchable: (where) => `awaits a refresh on ${where}`,
-  onItsWay: (where) => `is on its way to ${where}`,
-  outdated: (where) => `is stale on ${where}`,
-  ghost: (where) => `was deleted but is still on ${where}`,
-  unconfirmed: (where) => `is on ${where} but not yet acknowledged`,
-  unconfirmedDelete: (where) => `is deleted on ${where}, but the delete is not yet acknowledged`,
-  lost: (where) => `was lost on ${where}`,
+const STATE_PHRASES: Readonly<Record<Exclude<ReplicaItemState, "held">, (name: string) => string>> = {
+  absent: (name) => `is not on ${name}`,
+  missing: (name) => `has not reached ${name} yet`,
+  unsearchable: (name) => `awaits a refresh on ${name}`,
+  onItsWay: (name) => `is on its way to ${name}`,
+  outdated: (name) => `is stale on ${name}`,
+  ghost: (name) => `was deleted but is still on ${name}`,
+  unconfirmed: (name) => `is on ${name} but not yet acknowledged`,
+  unconfirmedDelete: (name) => `is deleted on ${name}, but the delete is not yet acknowledged`,
+  lost: (name) => `was lost on ${name}`,
 };
 
 /** Returns a phrase such as "is not on r2 yet", for one replica or all live ones. Empty if nothing is wrong. */
-export function describeItemState(model: MapModel, shown: MapReplicaFilter, position: number): string {
+export function describeItemState(model: MapModel, filter: MapReplicaFilter, position: number): string {
   const replicas = (model.holdings?.replicas ?? []).filter(
-    ({ alive, replicaId }) => alive && (shown === "all" || shown === replicaId),
+    ({ alive, replicaId }) => alive && (filter === "all" || filter === replicaId),
   );
-  const stands = replicas.map(({ replicaId }) => ({ replicaId, holding: model.standingAt(replicaId, position) }));
-  const kinds = [...new Set(stands.map(({ holding }) => holding))];
+  const states = replicas.map(({ replicaId }) => ({ replicaId, holding: model.standingAt(replicaId, position) }));
+  const kinds = [...new Set(states.map(({ holding }) => holding))];
   return kinds
     .flatMap((kind) => {
       if (kind === "held") return [];
       return [
-        WORDS[kind](formatNames(stands.filter(({ holding }) => holding === kind).map(({ replicaId }) => replicaId))),
+        STATE_PHRASES[kind](
+          formatNames(states.filter(({ holding }) => holding === kind).map(({ replicaId }) => replicaId)),
+        ),
       ];
     })
     .join("; ");
@@ -38,12 +40,12 @@ export function describeReplicaGaps(
   { replicaId, alive }: { readonly replicaId: Exclude<MapReplicaFilter, "all">; readonly alive: boolean },
 ): string {
   if (!alive) return "no map";
-  const counted = (holding: ReplicaItemState) => model.countOf(replicaId, holding);
-  const lacking = counted("missing") + counted("onItsWay");
-  const wrong = lacking + counted("outdated") + counted("ghost");
-  const lost = counted("lost");
-  if (lost > 0) return wrong > 0 ? `${lost} lost, ${wrong} wrong` : `${lost} lost`;
-  const unsearchable = counted("unsearchable");
-  if (wrong === 0) return unsearchable > 0 ? `${unsearchable} to refresh` : "up to date";
-  return wrong === lacking ? `${lacking} missing` : `${wrong} wrong`;
+  const countOf = (itemState: ReplicaItemState) => model.countOf(replicaId, itemState);
+  const missingCount = countOf("missing") + countOf("onItsWay");
+  const wrongCount = missingCount + countOf("outdated") + countOf("ghost");
+  const lostCount = countOf("lost");
+  if (lostCount > 0) return wrongCount > 0 ? `${lostCount} lost, ${wrongCount} wrong` : `${lostCount} lost`;
+  const unsearchable = countOf("unsearchable");
+  if (wrongCount === 0) return unsearchable > 0 ? `${unsearchable} to refresh` : "up to date";
+  return wrongCount === missingCount ? `${missingCount} missing` : `${wrongCount} wrong`;
 }

@@ -6,7 +6,7 @@ import type { Palette } from "../../drawing/figures/palette.ts";
 import { paintStateIcon, STATES_WITH_ICONS } from "./itemStateIcons.ts";
 import type { BasePointLayer, MapPoints } from "./mapModel.ts";
 
-const HELD = REPLICA_ITEM_STATES.indexOf("held");
+const HELD_CODE = REPLICA_ITEM_STATES.indexOf("held");
 /** Number of normal points from which they are squares, because discs take five times as long to draw. */
 const SQUARE_POINTS_THRESHOLD = 2_500;
 /** Size of the additional margin of the hidden canvas on every side, as a share of the visible size. */
@@ -63,38 +63,38 @@ export class MapCanvas {
   }
 
   /**
-   * Paints the points with shading of radius `reach`, and leaves the context in CSS pixels. During a gesture (`moves`),
+   * Paints the points with shading of radius `regionRadius`, and leaves the context in CSS pixels. During a gesture (`isMoving`),
    * the cached layer may just be scaled. Returns true in that case, to request another paint.
    */
-  paint(points: MapPoints, fit: MapTransform, moves: boolean, reach = 0): boolean {
+  paint(points: MapPoints, fit: MapTransform, isMoving: boolean, regionRadius = 0): boolean {
     const { context } = this;
     if (context === null || this.width === 0) return false;
-    const layer = this.#layerFor(points, fit, moves, reach);
+    const layer = this.#layerFor(points, fit, isMoving, regionRadius);
     context.setTransform(1, 0, 0, 1, 0, 0);
     context.clearRect(0, 0, this.#canvas.width, this.#canvas.height);
     if (layer === undefined) return false;
     // The upper left corner of the hidden canvas is outside the visible part by the size of the margin.
-    const stretch = fit.scaleX / layer.fit.scaleX;
-    const x = fit.shiftX - (layer.fit.shiftX + OVERSCAN_RATIO * this.width) * stretch;
-    const y = fit.shiftY - (layer.fit.shiftY + OVERSCAN_RATIO * this.height) * stretch;
+    const zoomRatio = fit.scaleX / layer.fit.scaleX;
+    const x = fit.shiftX - (layer.fit.shiftX + OVERSCAN_RATIO * this.width) * zoomRatio;
+    const y = fit.shiftY - (layer.fit.shiftY + OVERSCAN_RATIO * this.height) * zoomRatio;
     const { canvas } = layer;
-    context.drawImage(canvas, x * this.#ratio, y * this.#ratio, canvas.width * stretch, canvas.height * stretch);
+    context.drawImage(canvas, x * this.#ratio, y * this.#ratio, canvas.width * zoomRatio, canvas.height * zoomRatio);
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
     return !sameScale(layer.fit, fit);
   }
 
-  #layerFor(points: MapPoints, fit: MapTransform, moves: boolean, reach: number): Layer | undefined {
+  #layerFor(points: MapPoints, fit: MapTransform, isMoving: boolean, regionRadius: number): Layer | undefined {
     const layer = this.#layer ?? this.#newLayer();
     if (layer === undefined) return undefined;
     this.#layer = layer;
-    const isOld = layer.key !== points.key;
+    const isStale = layer.key !== points.key;
     const isStretched = !sameScale(layer.fit, fit);
-    const isFar =
+    const isPannedOut =
       Math.abs(layer.fit.shiftX - fit.shiftX) > OVERSCAN_RATIO * this.width ||
       Math.abs(layer.fit.shiftY - fit.shiftY) > OVERSCAN_RATIO * this.height;
     const mayWait =
-      moves && performance.now() - layer.paintedAt < Math.max(REPAINT_DELAY.least, REPAINT_DELAY.share * layer.took);
-    if (isOld || (isStretched ? !mayWait : isFar)) this.#paintLayer(layer, points, fit, reach);
+      isMoving && performance.now() - layer.paintedAt < Math.max(REPAINT_DELAY.least, REPAINT_DELAY.share * layer.took);
+    if (isStale || (isStretched ? !mayWait : isPannedOut)) this.#paintLayer(layer, points, fit, regionRadius);
     return layer;
   }
 
@@ -107,63 +107,64 @@ export class MapCanvas {
     return context === null ? undefined : { canvas, context, key: "", fit, paintedAt: 0, took: 0 };
   }
 
-  #paintLayer(layer: Layer, points: MapPoints, fit: MapTransform, reach: number): void {
-    const begun = performance.now();
+  #paintLayer(layer: Layer, points: MapPoints, fit: MapTransform, regionRadius: number): void {
+    const startedAt = performance.now();
     const { places, standings, size, key, fillOf, paintHeld } = points;
     const { context, canvas } = layer;
     const [left, top] = [OVERSCAN_RATIO * this.width, OVERSCAN_RATIO * this.height];
-    const [wide, high] = [canvas.width / this.#ratio, canvas.height / this.#ratio];
-    const byStanding = new Map<number, number[]>();
-    const coloured: [x: number, y: number, fill: string][] = [];
-    const ground: number[] = [];
-    const held: BasePointLayer["items"][number][] = [];
-    const seen = Math.max(9, reach);
+    const [layerWidth, high] = [canvas.width / this.#ratio, canvas.height / this.#ratio];
+    const pointsByState = new Map<number, number[]>();
+    const colouredPoints: [x: number, y: number, fill: string][] = [];
+    const regionPoints: number[] = [];
+    const heldItems: BasePointLayer["items"][number][] = [];
+    const margin = Math.max(9, regionRadius);
     for (let position = 0; position < size; position += 1) {
-      const standing = standings[position] ?? 0;
-      if (standing === 0) continue;
+      const code = standings[position] ?? 0;
+      if (code === 0) continue;
       const x = (places[2 * position] ?? 0) * fit.scaleX + fit.shiftX + left;
       const y = (places[2 * position + 1] ?? 0) * fit.scaleY + fit.shiftY + top;
-      if (x < -seen || y < -seen || x > wide + seen || y > high + seen) continue;
-      ground.push(x, y);
-      if (paintHeld !== undefined) held.push({ x, y, position });
-      const fill = standing === HELD ? fillOf?.(position) : undefined;
+      if (x < -margin || y < -margin || x > layerWidth + margin || y > high + margin) continue;
+      regionPoints.push(x, y);
+      if (paintHeld !== undefined) heldItems.push({ x, y, position });
+      const fill = code === HELD_CODE ? fillOf?.(position) : undefined;
       if (fill !== undefined) {
-        coloured.push([x, y, fill]);
+        colouredPoints.push([x, y, fill]);
         continue;
       }
-      const known = byStanding.get(standing);
-      if (known === undefined) byStanding.set(standing, [x, y]);
-      else known.push(x, y);
+      const statePoints = pointsByState.get(code);
+      if (statePoints === undefined) pointsByState.set(code, [x, y]);
+      else statePoints.push(x, y);
     }
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
-    context.clearRect(0, 0, wide, high);
-    const radius = this.#pointRadius(reach);
-    if (paintHeld !== undefined) paintHeld({ context, colours: this.#colours, items: held, reach, radius });
-    else if (reach > 0) this.#paintIslands(context, ground, reach);
-    this.#paintColoured(context, coloured);
-    for (const holding of STATES_WITH_ICONS) {
-      const found = byStanding.get(REPLICA_ITEM_STATES.indexOf(holding));
-      if (found === undefined) continue;
-      if (holding !== "held") this.#paintSigns(context, holding, found);
-      else if (paintHeld === undefined) this.#paintHeld(context, found, radius);
+    context.clearRect(0, 0, layerWidth, high);
+    const radius = this.#pointRadius(regionRadius);
+    if (paintHeld !== undefined)
+      paintHeld({ context, colours: this.#colours, items: heldItems, reach: regionRadius, radius });
+    else if (regionRadius > 0) this.#paintIslands(context, regionPoints, regionRadius);
+    this.#paintColoured(context, colouredPoints);
+    for (const itemState of STATES_WITH_ICONS) {
+      const statePoints = pointsByState.get(REPLICA_ITEM_STATES.indexOf(itemState));
+      if (statePoints === undefined) continue;
+      if (itemState !== "held") this.#paintSigns(context, itemState, statePoints);
+      else if (paintHeld === undefined) this.#paintNormalItems(context, statePoints, radius);
     }
     layer.key = key;
     layer.fit = fit;
     layer.paintedAt = performance.now();
-    layer.took = layer.paintedAt - begun;
+    layer.took = layer.paintedAt - startedAt;
   }
 
   /**
    * Merges the shading into outlined areas: first all discs in the outline colour, then slightly smaller ones in the
    * fill.
    */
-  #paintIslands(context: CanvasRenderingContext2D, points: readonly number[], reach: number): void {
-    const { line: shore, panel: ground } = this.#colours;
+  #paintIslands(context: CanvasRenderingContext2D, points: readonly number[], regionRadius: number): void {
+    const { line: outlineColour, panel: groundColour } = this.#colours;
     for (const [colour, radius] of [
-      [shore, reach],
-      [ground, reach - 1.25],
+      [outlineColour, regionRadius],
+      [groundColour, regionRadius - 1.25],
     ] as const) {
-      const disc = this.#stampOf(radius + 1, (stamp) => {
+      const disc = this.#createSprite(radius + 1, (stamp) => {
         stamp.fillStyle = colour;
         stamp.arc(0, 0, radius, 0, 2 * Math.PI);
         stamp.fill();
@@ -173,9 +174,9 @@ export class MapCanvas {
   }
 
   /** Renders a sprite centred on the origin. */
-  #stampOf(reach: number, draw: (stamp: CanvasRenderingContext2D) => void): HTMLCanvasElement {
+  #createSprite(regionRadius: number, draw: (stamp: CanvasRenderingContext2D) => void): HTMLCanvasElement {
     const canvas = document.createElement("canvas");
-    const side = Math.ceil(2 * reach * this.#ratio);
+    const side = Math.ceil(2 * regionRadius * this.#ratio);
     canvas.width = side;
     canvas.height = side;
     const context = canvas.getContext("2d");
@@ -186,24 +187,24 @@ export class MapCanvas {
 
   #stamp(context: CanvasRenderingContext2D, points: readonly number[], stamp: HTMLCanvasElement): void {
     const side = stamp.width / this.#ratio;
-    for (let at = 0; at + 1 < points.length; at += 2) {
-      context.drawImage(stamp, (points[at] ?? 0) - side / 2, (points[at + 1] ?? 0) - side / 2, side, side);
+    for (let index = 0; index + 1 < points.length; index += 2) {
+      context.drawImage(stamp, (points[index] ?? 0) - side / 2, (points[index + 1] ?? 0) - side / 2, side, side);
     }
   }
 
   /** Points shrink with the shading radius, so that they stay distinguishable. */
-  #pointRadius(reach: number): number {
-    return reach === 0 ? this.#radius * 0.5 : Math.min(this.#radius * 0.5, Math.max(1.2, reach * 0.22));
+  #pointRadius(regionRadius: number): number {
+    return regionRadius === 0 ? this.#radius * 0.5 : Math.min(this.#radius * 0.5, Math.max(1.2, regionRadius * 0.22));
   }
 
-  #paintHeld(context: CanvasRenderingContext2D, points: readonly number[], radius: number): void {
+  #paintNormalItems(context: CanvasRenderingContext2D, points: readonly number[], radius: number): void {
     context.fillStyle = this.#colours.lineStrong;
     context.beginPath();
-    const isMany = points.length > 2 * SQUARE_POINTS_THRESHOLD;
-    const half = Math.max(0.75, radius * 0.6);
-    for (let at = 0; at + 1 < points.length; at += 2) {
-      const [x, y] = [points[at] ?? 0, points[at + 1] ?? 0];
-      if (isMany) context.rect(x - half, y - half, 2 * half, 2 * half);
+    const usesSquares = points.length > 2 * SQUARE_POINTS_THRESHOLD;
+    const halfSide = Math.max(0.75, radius * 0.6);
+    for (let index = 0; index + 1 < points.length; index += 2) {
+      const [x, y] = [points[index] ?? 0, points[index + 1] ?? 0];
+      if (usesSquares) context.rect(x - halfSide, y - halfSide, 2 * halfSide, 2 * halfSide);
       else {
         context.moveTo(x + radius, y);
         context.arc(x, y, radius, 0, 2 * Math.PI);
@@ -224,10 +225,10 @@ export class MapCanvas {
     }
   }
 
-  #paintSigns(context: CanvasRenderingContext2D, holding: ReplicaItemState, points: readonly number[]): void {
-    const draw = (stamp: CanvasRenderingContext2D) => paintStateIcon(stamp, holding, this.#radius, this.#colours);
-    const sign = this.#signs.get(holding) ?? this.#stampOf(this.#radius * 1.3 + 2, draw);
-    this.#signs.set(holding, sign);
-    this.#stamp(context, points, sign);
+  #paintSigns(context: CanvasRenderingContext2D, itemState: ReplicaItemState, points: readonly number[]): void {
+    const draw = (stamp: CanvasRenderingContext2D) => paintStateIcon(stamp, itemState, this.#radius, this.#colours);
+    const sprite = this.#signs.get(itemState) ?? this.#createSprite(this.#radius * 1.3 + 2, draw);
+    this.#signs.set(itemState, sprite);
+    this.#stamp(context, points, sprite);
   }
 }

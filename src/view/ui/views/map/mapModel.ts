@@ -63,22 +63,22 @@ export type MapReplicaFilter = "all" | ReplicaId;
 
 /** Limit of colourfulness below which a colour counts as grey. Greys are in a column to the left of all hues. */
 const GREY_CHROMA = 0.03;
-const GREYS_AT = -0.06;
+const GREY_COLUMN_X = -0.06;
 
 /** The position of a colour on the map: its hue from 0 to 1 to the right, and its lightness downwards. */
 function hueAndLightness(values: Float32Array): readonly [number, number] {
   const { lightness, a, b } = colourOfEmbedding(values);
   const hue = (Math.atan2(b, a) / (2 * Math.PI) + 1) % 1;
-  return [a * a + b * b < GREY_CHROMA * GREY_CHROMA ? GREYS_AT : hue, 1 - lightness];
+  return [a * a + b * b < GREY_CHROMA * GREY_CHROMA ? GREY_COLUMN_X : hue, 1 - lightness];
 }
 
 function ensureCapacity<T extends Float32Array | Float64Array>(
   array: T,
   length: number,
-  make: (length: number) => T,
+  create: (length: number) => T,
 ): T {
   if (array.length >= length) return array;
-  const larger = make(Math.ceil(length * 1.25));
+  const larger = create(Math.ceil(length * 1.25));
   larger.set(array);
   return larger;
 }
@@ -114,27 +114,27 @@ export class MapModel {
   layouts = 0;
   #rows = new Float32Array(0);
   plane: PcaPlane | undefined;
-  #spots: PositionLookup | undefined;
+  #arrangement: PositionLookup | undefined;
   /** Indices of the items that the arrangement positions. Other items are placed between them. */
   readonly #hasSpot = new Set<number>();
   /** The positions of all items before the map was rotated. */
-  #laid = new Float64Array(0);
+  #unrotated = new Float64Array(0);
   turn = NO_ROTATION;
   #frame: Float64Array | undefined;
   #arrangements = 0;
-  #worst: Uint8Array | undefined;
+  #worstStates: Uint8Array | undefined;
   #tree: Quadtree<number> | undefined;
 
-  constructor(isOfColours: boolean) {
-    this.isOfColours = isOfColours;
+  constructor(isColourMap: boolean) {
+    this.isOfColours = isColourMap;
   }
 
   get isArranged(): boolean {
-    return this.#spots !== undefined;
+    return this.#arrangement !== undefined;
   }
 
   get isLaidOut(): boolean {
-    return this.isOfColours || this.plane !== undefined || this.#spots !== undefined;
+    return this.isOfColours || this.plane !== undefined || this.#arrangement !== undefined;
   }
 
   get #hasTwoSpaces(): boolean {
@@ -163,38 +163,38 @@ export class MapModel {
   take(holdings: Holdings | ShardedItems): void {
     const { news, size } = holdings;
     if (holdings.known.epoch !== this.known.epoch) this.#forget();
-    const [before, sizeBefore] = [this.holdings, this.size];
+    const [previous, sizeBefore] = [this.holdings, this.size];
     this.known = holdings.known;
     this.size = size;
     if (news.ids.length > 0) {
       this.dimension = news.dimension;
       this.#rows = ensureCapacity(this.#rows, size * news.dimension, (length) => new Float32Array(length));
       this.places = ensureCapacity(this.places, 2 * size, (length) => new Float64Array(length));
-      this.#laid = ensureCapacity(this.#laid, 2 * size, (length) => new Float64Array(length));
+      this.#unrotated = ensureCapacity(this.#unrotated, 2 * size, (length) => new Float64Array(length));
     }
-    for (const [at, id] of news.ids.entries()) {
-      const position = news.positions[at];
-      const payload = news.payloads[at];
+    for (const [index, id] of news.ids.entries()) {
+      const position = news.positions[index];
+      const payload = news.payloads[index];
       if (position === undefined || payload === undefined) continue;
       this.ids[position] = id;
       this.payloads[position] = payload;
       this.positions.set(id, position);
-      if (news.areReembedded[at] === true) this.reembedded.add(position);
+      if (news.areReembedded[index] === true) this.reembedded.add(position);
       else this.reembedded.delete(position);
       this.#rows.set(
-        news.embeddings.subarray(at * news.dimension, (at + 1) * news.dimension),
+        news.embeddings.subarray(index * news.dimension, (index + 1) * news.dimension),
         position * news.dimension,
       );
-      if (this.isLaidOut) this.#place(position);
+      if (this.isLaidOut) this.#placeItem(position);
     }
     this.itemsByModel = "shards" in holdings ? [0, 0] : countByModel(holdings.truth, this.reembedded);
     const hasMoved = news.ids.length > 0 || this.#hasTwoSpaces !== (this.spaces !== undefined);
     if (hasMoved && this.isLaidOut) this.#updateBounds();
     let isNew = hasMoved || sizeBefore !== size;
     if ("shards" in holdings) {
-      const standings = shardedItemStates(holdings.truth);
-      isNew ||= this.#worst === undefined || !areSame(this.#worst, standings);
-      this.#worst = standings;
+      const itemStates = shardedItemStates(holdings.truth);
+      isNew ||= this.#worstStates === undefined || !areSame(this.#worstStates, itemStates);
+      this.#worstStates = itemStates;
       this.shards = holdings.shards;
       if (isNew) this.version += 1;
       return;
@@ -202,37 +202,37 @@ export class MapModel {
     this.holdings = holdings;
     for (const { replicaId, alive, standings } of holdings.replicas) {
       markLostItems(standings, holdings.truth);
-      const known = before?.replicas.find((other) => other.replicaId === replicaId);
-      if (known?.alive === alive && areSame(known.standings, standings)) continue;
+      const oldHoldings = previous?.replicas.find((replica) => replica.replicaId === replicaId);
+      if (oldHoldings?.alive === alive && areSame(oldHoldings.standings, standings)) continue;
       isNew = true;
       this.#revisions.set(replicaId, (this.#revisions.get(replicaId) ?? 0) + 1);
       this.#tallies.set(replicaId, tallyOf(standings));
     }
     if (!isNew) return;
-    this.#worst = undefined;
+    this.#worstStates = undefined;
     this.version += 1;
   }
 
   /** A cache key that changes with the points and with the run. */
-  keyOf(shown: MapReplicaFilter): string {
+  keyOf(filter: MapReplicaFilter): string {
     if (this.shards !== undefined) return `store ${this.known.epoch} ${this.layouts} ${this.version}`;
-    const revisions = shown === "all" ? [...this.#revisions.values()] : [this.#revisions.get(shown)];
-    return `${shown} ${this.known.epoch} ${this.layouts} ${revisions.join(" ")}`;
+    const revisions = filter === "all" ? [...this.#revisions.values()] : [this.#revisions.get(filter)];
+    return `${filter} ${this.known.epoch} ${this.layouts} ${revisions.join(" ")}`;
   }
 
-  pointsOf(shown: MapReplicaFilter): MapPoints {
+  pointsOf(filter: MapReplicaFilter): MapPoints {
     const { places, size, payloads } = this;
     const fillOf = (position: number) => {
       const payload = payloads[position];
       if (payload?.kind === "colour") return payload.hex;
       return this.reembedded.has(position) ? REEMBEDDED_COLOUR : undefined;
     };
-    const points = { places, standings: this.standingsOf(shown), size, key: this.keyOf(shown) };
+    const points = { places, standings: this.standingsOf(filter), size, key: this.keyOf(filter) };
     return this.isOfColours || this.reembedded.size > 0 ? { ...points, fillOf } : points;
   }
 
-  countOf(replicaId: ReplicaId, holding: ReplicaItemState): number {
-    return this.#tallies.get(replicaId)?.[REPLICA_ITEM_STATES.indexOf(holding)] ?? 0;
+  countOf(replicaId: ReplicaId, itemState: ReplicaItemState): number {
+    return this.#tallies.get(replicaId)?.[REPLICA_ITEM_STATES.indexOf(itemState)] ?? 0;
   }
 
   layOut(plane: PcaPlane): void {
@@ -245,8 +245,8 @@ export class MapModel {
    * similar items. `frame` has all positions of the arrangement. They alone decide how the map fits into its window, so
    * that it does not move with each new item.
    */
-  arrange(spots: PositionLookup, frame: Float64Array): void {
-    this.#spots = spots;
+  arrange(lookup: PositionLookup, frame: Float64Array): void {
+    this.#arrangement = lookup;
     this.#frame = frame;
     this.#arrangements += 1;
     this.#placeAll();
@@ -256,20 +256,20 @@ export class MapModel {
   get frame(): { readonly places: Float64Array; readonly count: number; readonly key: string } {
     const prefix = `${this.known.epoch} ${this.spaces !== undefined}`;
     return this.#frame === undefined
-      ? { places: this.#laid, count: this.size, key: `${prefix} ${this.layouts}` }
+      ? { places: this.#unrotated, count: this.size, key: `${prefix} ${this.layouts}` }
       : { places: this.#frame, count: this.#frame.length / 2, key: `${prefix} arranged ${this.#arrangements}` };
   }
 
-  knownIn(spots: PositionLookup): number {
-    return this.payloads.filter((payload, position) => spots(this.ids[position] ?? "", payload) !== undefined).length;
+  knownIn(lookup: PositionLookup): number {
+    return this.payloads.filter((payload, position) => lookup(this.ids[position] ?? "", payload) !== undefined).length;
   }
 
   /** Rotates the whole map. Distances do not change. */
-  turnTo(turn: MapRotation): void {
+  turnTo(rotation: MapRotation): void {
     const { cosine, sine, mirror } = this.turn;
-    if (turn.cosine === cosine && turn.sine === sine && turn.mirror === mirror) return;
-    this.turn = turn;
-    for (let position = 0; position < this.size; position += 1) this.#show(position);
+    if (rotation.cosine === cosine && rotation.sine === sine && rotation.mirror === mirror) return;
+    this.turn = rotation;
+    for (let position = 0; position < this.size; position += 1) this.#updateCoordinates(position);
     this.#updateBounds();
     this.version += 1;
   }
@@ -284,44 +284,45 @@ export class MapModel {
 
   #placeAll(): void {
     this.#hasSpot.clear();
-    const late: number[] = [];
-    for (let position = 0; position < this.size; position += 1) if (!this.#place(position)) late.push(position);
+    const unarranged: number[] = [];
+    for (let position = 0; position < this.size; position += 1)
+      if (!this.#placeItem(position)) unarranged.push(position);
     // Items without a position in the arrangement come last, because they are placed between those that have one.
-    for (const position of late) this.#place(position);
+    for (const position of unarranged) this.#placeItem(position);
     this.#updateBounds();
     this.version += 1;
   }
 
   /** The position of a vector on the map; undefined before items have positions. */
   placeOf(values: Float32Array): readonly [number, number] | undefined {
-    const laid = values.length === this.dimension ? this.#layVector(values) : undefined;
-    return laid && applyRotation(this.turn, ...laid);
+    const projected = values.length === this.dimension ? this.#layVector(values) : undefined;
+    return projected && applyRotation(this.turn, ...projected);
   }
 
   #layVector(values: Float32Array): readonly [number, number] | undefined {
     if (this.isOfColours) return hueAndLightness(values);
-    if (this.#spots === undefined) return this.plane && projectOntoPlane(this.plane, values);
-    const near = nearestRows(this.rows, values, NEIGHBOURS, (row) => this.#hasSpot.has(row));
+    if (this.#arrangement === undefined) return this.plane && projectOntoPlane(this.plane, values);
+    const neighbours = nearestRows(this.rows, values, NEIGHBOURS, (row) => this.#hasSpot.has(row));
     const { x, y } = geometricMedian(
-      near.map((row) => ({ x: this.#laid[2 * row] ?? 0, y: this.#laid[2 * row + 1] ?? 0 })),
+      neighbours.map((row) => ({ x: this.#unrotated[2 * row] ?? 0, y: this.#unrotated[2 * row + 1] ?? 0 })),
     );
     return [x, y];
   }
 
   /** The state of every item in the displayed data, as one byte for each. */
-  standingsOf(shown: MapReplicaFilter): Uint8Array {
+  standingsOf(filter: MapReplicaFilter): Uint8Array {
     const replicas = this.holdings?.replicas ?? [];
-    if (shown !== "all")
-      return replicas.find(({ replicaId }) => replicaId === shown)?.standings ?? new Uint8Array(this.size);
-    this.#worst ??= worstItemStates(
+    if (filter !== "all")
+      return replicas.find(({ replicaId }) => replicaId === filter)?.standings ?? new Uint8Array(this.size);
+    this.#worstStates ??= worstItemStates(
       replicas.filter(({ alive }) => alive).map(({ standings }) => standings),
       this.size,
     );
-    return this.#worst;
+    return this.#worstStates;
   }
 
-  standingAt(shown: MapReplicaFilter, position: number): ReplicaItemState {
-    return REPLICA_ITEM_STATES[this.standingsOf(shown)[position] ?? 0] ?? "absent";
+  standingAt(filter: MapReplicaFilter, position: number): ReplicaItemState {
+    return REPLICA_ITEM_STATES[this.standingsOf(filter)[position] ?? 0] ?? "absent";
   }
 
   get tree(): Quadtree<number> {
@@ -333,41 +334,41 @@ export class MapModel {
   }
 
   /** False if the item is placed between similar ones, for lack of a position in the arrangement. */
-  #place(position: number): boolean {
+  #placeItem(position: number): boolean {
     const payload = this.payloads[position];
-    const spot = payload && this.#spots?.(this.ids[position] ?? "", payload);
-    if (spot === undefined) this.#hasSpot.delete(position);
+    const arranged = payload && this.#arrangement?.(this.ids[position] ?? "", payload);
+    if (arranged === undefined) this.#hasSpot.delete(position);
     else this.#hasSpot.add(position);
-    this.#laid.set(spot ?? this.#layVector(this.rowOf(position)) ?? [0, 0], 2 * position);
-    this.#show(position);
-    return this.#spots === undefined || spot !== undefined;
+    this.#unrotated.set(arranged ?? this.#layVector(this.rowOf(position)) ?? [0, 0], 2 * position);
+    this.#updateCoordinates(position);
+    return this.#arrangement === undefined || arranged !== undefined;
   }
 
-  #show(position: number): void {
-    const [x, y] = applyRotation(this.turn, this.#laid[2 * position] ?? 0, this.#laid[2 * position + 1] ?? 0);
-    const place = this.spaces && this.reembedded.has(position) ? toOtherSpace(this.spaces, { x, y }) : { x, y };
-    this.places[2 * position] = place.x;
-    this.places[2 * position + 1] = place.y;
+  #updateCoordinates(position: number): void {
+    const [x, y] = applyRotation(this.turn, this.#unrotated[2 * position] ?? 0, this.#unrotated[2 * position + 1] ?? 0);
+    const point = this.spaces && this.reembedded.has(position) ? toOtherSpace(this.spaces, { x, y }) : { x, y };
+    this.places[2 * position] = point.x;
+    this.places[2 * position + 1] = point.y;
   }
 
   /** Updates everything that depends on the positions. */
   #updateBounds(): void {
     this.layouts += 1;
     const { places, count } = this.frame;
-    const turned = new Float64Array(2 * count);
-    for (let at = 0; at < count; at += 1)
-      turned.set(applyRotation(this.turn, places[2 * at] ?? 0, places[2 * at + 1] ?? 0), 2 * at);
-    const extent = extentOf(turned, count);
+    const rotated = new Float64Array(2 * count);
+    for (let index = 0; index < count; index += 1)
+      rotated.set(applyRotation(this.turn, places[2 * index] ?? 0, places[2 * index + 1] ?? 0), 2 * index);
+    const extent = extentOf(rotated, count);
     const spaces = this.#hasTwoSpaces ? separateSpaces(extent, this.#areSpacesStacked) : undefined;
     this.spaces = spaces;
     this.extent = spaces === undefined ? extent : extentOfSpaces(spaces);
-    for (const position of this.reembedded) this.#show(position);
+    for (const position of this.reembedded) this.#updateCoordinates(position);
     this.#tree = undefined;
   }
 
   #forget(): void {
     this.shards = undefined;
-    this.#worst = undefined;
+    this.#worstStates = undefined;
     this.ids.length = 0;
     this.payloads.length = 0;
     this.positions.clear();
@@ -375,7 +376,7 @@ export class MapModel {
     this.spaces = undefined;
     this.size = 0;
     this.plane = undefined;
-    this.#spots = undefined;
+    this.#arrangement = undefined;
     this.#frame = undefined;
     this.#hasSpot.clear();
     this.#tree = undefined;

@@ -17,13 +17,13 @@ export interface MapRenderer {
 
 /** Renders either all replicas combined or the one that the user selected. */
 export function createReplicaMapRenderer({ store, services }: MapScene): MapRenderer {
-  const shown = () => store.getState().large;
+  const getFilter = () => store.getState().large;
   return {
     names: CATEGORY_LABEL_STYLE,
-    points: (model) => model.pointsOf(shown()),
+    points: (model) => model.pointsOf(getFilter()),
     asked: (model) => {
       const { query, answeredQuery, comparison } = services.store.getState();
-      return buildQueryOverlay(model, shown(), {
+      return buildQueryOverlay(model, getFilter(), {
         query,
         answeredQuery,
         comparison,
@@ -36,7 +36,7 @@ export function createReplicaMapRenderer({ store, services }: MapScene): MapRend
         : tone === "ink"
           ? undefined
           : context.colours.amberText;
-      paintNeighbour(context, model.standingAt(shown(), position), colour);
+      paintNeighbour(context, model.standingAt(getFilter(), position), colour);
     },
     noteOf: (model, position) => describeItemState(model, "all", position),
   };

@@ -16,10 +16,10 @@ export class MarkerAnimation {
   }
 
   /**
-   * Returns the marker's current position on its way to `to`. Skips the animation if `jumps` is set or `layout`
+   * Returns the marker's current position on its way to `to`. Skips the animation if `skipsAnimation` is set or `layout`
    * changed.
    */
-  towards(to: Point | undefined, jumps: boolean, layout: number): Point | undefined {
+  towards(to: Point | undefined, skipsAnimation: boolean, layout: number): Point | undefined {
     const now = performance.now();
     const isSame = to !== undefined && this.#to !== undefined && to.x === this.#to.x && to.y === this.#to.y;
     if (!isSame) {
@@ -27,16 +27,16 @@ export class MarkerAnimation {
       this.#to = to;
       this.#began = now;
     }
-    const share = (now - this.#began) / DURATION_MS;
-    const isThere = share >= 1 || jumps || this.#layout !== layout;
+    const progress = (now - this.#began) / DURATION_MS;
+    const hasArrived = progress >= 1 || skipsAnimation || this.#layout !== layout;
     this.#layout = layout;
     const [from, end] = [this.#from, this.#to];
-    if (from === undefined || end === undefined || isThere) {
+    if (from === undefined || end === undefined || hasArrived) {
       this.#from = undefined;
       this.at = end;
       return end;
     }
-    this.at = interpolatePoint(from, end, 1 - (1 - share) ** 3);
+    this.at = interpolatePoint(from, end, 1 - (1 - progress) ** 3);
     return this.at;
   }
 }

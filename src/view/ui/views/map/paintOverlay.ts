@@ -31,7 +31,7 @@ interface Overlay {
 export function paintOverlay(
   context: MapPaintContext,
   { model, store, services }: MapScene,
-  look: MapRenderer,
+  renderer: MapRenderer,
   { fit, cross, lit, areas, taken, wordsEnd }: Overlay,
 ): void {
   const state = services.store.getState();
@@ -40,40 +40,40 @@ export function paintOverlay(
   const neighbours = lit.map(measure);
   const findNeighbour = (position: number): HighlightedItem | undefined =>
     lit.find((item) => item.position === position);
-  const ringed = [selectSceneItem(state) ?? selectMarkedResult(state), state.pointedItem].map((id) => {
+  const ringedItems = [selectSceneItem(state) ?? selectMarkedResult(state), state.pointedItem].map((id) => {
     const position = id === undefined ? undefined : model.positions.get(id);
     if (position === undefined) return undefined;
     return measure(
       findNeighbour(position) ?? {
         position,
         name: model.nameAt(position),
-        note: look.noteOf(model, position),
+        note: renderer.noteOf(model, position),
         tone: "ink",
       },
     );
   });
-  const [marked, hovered] = ringed;
+  const [marked, hovered] = ringedItems;
   const results = neighbours.filter(({ isUnlabelled }) => isUnlabelled !== true);
-  const needsAreas = look.names.isNeeded;
+  const needsAreas = renderer.names.isNeeded;
   const labels = arrangeMapLabels({ cross, results, marked, hovered, areas, needsAreas }, { ...context, taken });
 
   context.canvas.globalAlpha = cross === undefined || needsAreas ? 1 : QUIET_OPACITY;
   for (const { name, x, y, height } of labels.areas)
-    look.names.paint(context, name, { x, y: y + height * BASELINE_RATIO });
+    renderer.names.paint(context, name, { x, y: y + height * BASELINE_RATIO });
   context.canvas.globalAlpha = 1;
   for (const label of labels.items) paintCallout(context, label);
   if (cross !== undefined) {
     if (wordsEnd !== undefined)
       paintQueryConnector(context, wordsEnd, cross, [...labels.areas, ...labels.items.map(({ box }) => box)]);
-    paintQueryNeighbours(context, cross, neighbours, (item) => look.paintLit(context, model, item));
+    paintQueryNeighbours(context, cross, neighbours, (item) => renderer.paintLit(context, model, item));
     paintCross(context, cross);
   }
-  for (const item of ringed.filter((one) => one !== undefined)) {
+  for (const item of ringedItems.filter((label) => label !== undefined)) {
     const { position } = item;
     paintRing(context, item, findNeighbour(position) ? undefined : model.standingAt(store.getState().large, position));
   }
   for (const label of labels.items) {
-    const isRinged = ringed.some((item) => item?.position === label.position);
+    const isRinged = ringedItems.some((item) => item?.position === label.position);
     paintItemLabel(context, label, isRinged);
   }
 }

@@ -20,7 +20,7 @@ export interface MapPaintContext {
 
 /** Type size of an item's name in CSS pixels, before scaling. */
 export const NAME_SIZE = 18;
-const SIGN = 10;
+const ICON_SIZE_PX = 10;
 
 interface TextStyle {
   readonly size: number;
@@ -67,23 +67,23 @@ export function paintCross({ canvas, colours, mark }: MapPaintContext, { x, y }:
   const arm = MARK_RADIUS_PX.cross * mark;
   canvas.setLineDash([]);
   canvas.lineCap = "butt";
-  for (const [colour, width, more] of [
+  for (const [colour, width, extraWidth] of [
     [colours.surface, 9, 2],
     [colours.ink, 5, 0],
   ] as const) {
     canvas.strokeStyle = colour;
     canvas.lineWidth = width * mark;
-    paintLine(canvas, { x: x - arm - more, y }, { x: x + arm + more, y });
-    paintLine(canvas, { x, y: y - arm - more }, { x, y: y + arm + more });
+    paintLine(canvas, { x: x - arm - extraWidth, y }, { x: x + arm + extraWidth, y });
+    paintLine(canvas, { x, y: y - arm - extraWidth }, { x, y: y + arm + extraWidth });
   }
 }
 
 /** Draws the dotted line from the text beside the search field to the cross. It passes behind the `names`. */
 export function paintQueryConnector(context: MapPaintContext, from: Point, to: Point, names: readonly Box[]): void {
   const { canvas, colours, unit } = context;
-  const [across, down] = [to.x - from.x, to.y - from.y];
-  const way = Math.hypot(across, down);
-  if (way < 60 * unit) return;
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const length = Math.hypot(dx, dy);
+  if (length < 60 * unit) return;
   canvas.save();
   canvas.beginPath();
   canvas.rect(0, 0, context.width, context.height);
@@ -95,8 +95,8 @@ export function paintQueryConnector(context: MapPaintContext, from: Point, to: P
   canvas.setLineDash([0.1, 7 * unit]);
   canvas.beginPath();
   canvas.moveTo(from.x, from.y);
-  const end = { x: to.x - (24 * unit * across) / way, y: to.y - (24 * unit * down) / way };
-  canvas.bezierCurveTo(from.x + across * 0.5, from.y, end.x - across * 0.45, end.y - down * 0.2, end.x, end.y);
+  const end = { x: to.x - (24 * unit * dx) / length, y: to.y - (24 * unit * dy) / length };
+  canvas.bezierCurveTo(from.x + dx * 0.5, from.y, end.x - dx * 0.45, end.y - dy * 0.2, end.x, end.y);
   canvas.stroke();
   canvas.restore();
 }
@@ -104,11 +104,11 @@ export function paintQueryConnector(context: MapPaintContext, from: Point, to: P
 /** Paints an up-to-date item as a disc, and any other item as its state's icon. */
 export function paintNeighbour(
   { canvas, colours, mark }: MapPaintContext,
-  holding: ReplicaItemState,
+  itemState: ReplicaItemState,
   colour = colours.ink,
 ): void {
-  if (holding !== "held") {
-    paintStateIcon(canvas, holding, SIGN * mark, colours);
+  if (itemState !== "held") {
+    paintStateIcon(canvas, itemState, ICON_SIZE_PX * mark, colours);
     return;
   }
   canvas.fillStyle = colour;
@@ -117,12 +117,12 @@ export function paintNeighbour(
   canvas.fill();
 }
 
-/** Draws lines from the cross to its nearest items. `paintLit` draws one item at the point 0, 0. */
+/** Draws lines from the cross to its nearest items. `paintHighlight` draws one item at the point 0, 0. */
 export function paintQueryNeighbours(
   context: MapPaintContext,
-  crossAt: Point,
+  crossPoint: Point,
   items: readonly (HighlightedItem & Point)[],
-  paintLit: (item: HighlightedItem) => void,
+  paintHighlight: (item: HighlightedItem) => void,
 ): void {
   const { canvas, colours, mark } = context;
   canvas.lineWidth = 2.5 * mark;
@@ -130,12 +130,12 @@ export function paintQueryNeighbours(
     // A solid line would look like a match that the search found.
     canvas.setLineDash(tone === "ink" ? [] : [7 * mark, 6 * mark]);
     canvas.strokeStyle = colours[tone];
-    paintLine(canvas, crossAt, { x, y });
+    paintLine(canvas, crossPoint, { x, y });
   }
   canvas.setLineDash([]);
   for (const item of items) {
     canvas.translate(item.x, item.y);
-    paintLit(item);
+    paintHighlight(item);
     canvas.translate(-item.x, -item.y);
   }
 }

@@ -6,8 +6,8 @@ import type { Extent, MapTransform } from "../../../layout/search/mapLayout.ts";
 import { type MapModel, REEMBEDDED_COLOUR } from "./mapModel.ts";
 import { type MapPaintContext, measureTextWidth, NAME_SIZE, paintText } from "./paintQuery.ts";
 
-export function describeSpaces({ itemsByModel: [old, reembedded] }: MapModel): readonly [string, string] {
-  return [`Old model: ${plural(old, "item")}`, `New model: ${plural(reembedded, "item")}`];
+export function describeSpaces({ itemsByModel: [oldCount, reembeddedCount] }: MapModel): readonly [string, string] {
+  return [`Old model: ${plural(oldCount, "item")}`, `New model: ${plural(reembeddedCount, "item")}`];
 }
 
 /** Returns the boxes of the titles. */

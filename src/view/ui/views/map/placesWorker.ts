@@ -9,6 +9,6 @@ export interface ArrangementResult {
 }
 
 serveWorkerTask(function* ({ rows, dimension }): Generator<number, ArrangementResult> {
-  const places = yield* projectTo2d(rows, dimension);
-  return { places, kept: measureNeighbourPreservation(rows, dimension, places) };
+  const coordinates = yield* projectTo2d(rows, dimension);
+  return { places: coordinates, kept: measureNeighbourPreservation(rows, dimension, coordinates) };
 });

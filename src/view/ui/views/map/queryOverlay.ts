@@ -58,73 +58,80 @@ export function itemCoordinates({ places }: MapModel, position: number): Point {
 }
 
 /**
- * Positions in the dataset of the `count` items nearest to a point on the map, at most `reach` map units away. Items
- * that the displayed replicas (`shown`) neither have nor should have are omitted.
+ * Positions in the dataset of the `count` items nearest to a point on the map, at most `maxDistance` map units away. Items
+ * that the displayed replicas (`filter`) neither have nor should have are omitted.
  */
 export function nearestShownItems(
   model: MapModel,
-  shown: MapReplicaFilter,
+  filter: MapReplicaFilter,
   { x, y }: Point,
   count: number,
-  reach?: number,
+  maxDistance?: number,
 ): readonly number[] {
-  const standings = model.standingsOf(shown);
+  const itemStates = model.standingsOf(filter);
   // More items are requested, because those that no replica has or should have are removed afterwards.
-  const found = findNearestOnMap(model.tree, model.places, [x, y], count + 20, reach);
-  return found.filter((position) => (standings[position] ?? 0) > 0).slice(0, count);
+  const nearest = findNearestOnMap(model.tree, model.places, [x, y], count + 20, maxDistance);
+  return nearest.filter((position) => (itemStates[position] ?? 0) > 0).slice(0, count);
 }
 
 /** True when the approximate index of the displayed replica did not find an item that the replica has. */
-function isMissedByIndex(comparison: SearchComparison, shown: MapReplicaFilter, id: string): boolean {
-  const answer = comparison.answers.find(({ replicaId }) => replicaId === shown);
+function isMissedByIndex(comparison: SearchComparison, filter: MapReplicaFilter, id: string): boolean {
+  const answer = comparison.answers.find(({ replicaId }) => replicaId === filter);
   return answer?.alive === true && answer.neighbours.every((neighbour) => neighbour.id !== id);
 }
 
 /** Returns undefined if there is no search to show. */
-export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, asked: MapQuery): QueryOverlay | undefined {
+export function buildQueryOverlay(
+  model: MapModel,
+  filter: MapReplicaFilter,
+  mapQuery: MapQuery,
+): QueryOverlay | undefined {
   if (!model.isLaidOut || model.size === 0) return undefined;
-  const { answeredQuery: query, comparison } = asked;
-  const dropped = activeDroppedMarker(asked);
+  const { answeredQuery: query, comparison } = mapQuery;
+  const dropped = activeDroppedMarker(mapQuery);
   // The correct results are embedded by the same model as the query.
   const isNewQuery = comparison?.truth[0]?.item.embedding.model === 2;
   const isInOtherSpace = (position: number): boolean =>
     dropped === undefined && model.reembedded.has(position) !== isNewQuery;
   const placeInQuerySpace = (position: number): Point => {
-    const place = itemCoordinates(model, position);
-    return model.spaces && isInOtherSpace(position) ? toOtherSpace(model.spaces, place) : place;
+    const point = itemCoordinates(model, position);
+    return model.spaces && isInOtherSpace(position) ? toOtherSpace(model.spaces, point) : point;
   };
-  const litAt = (position: number): HighlightedItem => {
-    const note = describeItemState(model, shown, position);
+  const highlightAt = (position: number): HighlightedItem => {
+    const note = describeItemState(model, filter, position);
     const id = model.ids[position] ?? "";
-    const passedOver = dropped === undefined && comparison !== undefined && isMissedByIndex(comparison, shown, id);
+    const wasSkipped = dropped === undefined && comparison !== undefined && isMissedByIndex(comparison, filter, id);
     const otherModel = isInOtherSpace(position)
       ? isNewQuery
         ? "still has its old embedding"
         : "already has its new embedding"
       : "";
-    const told = note || otherModel || (passedOver ? "was missed by its search" : "");
-    return { position, name: model.nameAt(position), note: told, tone: told === "" ? "ink" : "amberText" };
+    const shownNote = note || otherModel || (wasSkipped ? "was missed by its search" : "");
+    return { position, name: model.nameAt(position), note: shownNote, tone: shownNote === "" ? "ink" : "amberText" };
   };
   if (dropped !== undefined) {
     return {
       cross: dropped,
-      lit: nearestShownItems(model, shown, dropped, HIGHLIGHT_COUNT).map(litAt),
+      lit: nearestShownItems(model, filter, dropped, HIGHLIGHT_COUNT).map(highlightAt),
       isOfWords: false,
     };
   }
   if (query.vector === undefined || comparison === undefined) return undefined;
-  const near = comparison.truth.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
-  const own = query.itemId === undefined ? undefined : model.positions.get(query.itemId);
+  const nearest = comparison.truth.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
+  const queryPosition = query.itemId === undefined ? undefined : model.positions.get(query.itemId);
   const exact = model.isOfColours ? model.placeOf(query.vector) : undefined;
-  if (exact === undefined && own === undefined && near.length === 0) return undefined;
+  if (exact === undefined && queryPosition === undefined && nearest.length === 0) return undefined;
   const cross =
-    own !== undefined
-      ? placeInQuerySpace(own)
+    queryPosition !== undefined
+      ? placeInQuerySpace(queryPosition)
       : exact !== undefined
         ? { x: exact[0], y: exact[1] }
-        : placeNearestToFirst(near.map(placeInQuerySpace));
+        : placeNearestToFirst(nearest.map(placeInQuerySpace));
   // Names would reach across the frames, as if their items were in the other space too.
-  const isSplit = model.spaces !== undefined && near.some(isInOtherSpace);
-  const lit = near.map((position) => ({ ...litAt(position), isUnlabelled: isSplit && !isInOtherSpace(position) }));
-  return { cross, lit, isOfWords: query.text !== "" };
+  const isSplit = model.spaces !== undefined && nearest.some(isInOtherSpace);
+  const highlights = nearest.map((position) => ({
+    ...highlightAt(position),
+    isUnlabelled: isSplit && !isInOtherSpace(position),
+  }));
+  return { cross, lit: highlights, isOfWords: query.text !== "" };
 }

@@ -12,11 +12,11 @@ export function sampledRows(rows: Float32Array, dimension: number): Float32Array
   const count = rows.length / dimension;
   if (count <= MAX_SAMPLE_VECTORS) return rows.slice();
   const step = Math.ceil(count / MAX_SAMPLE_VECTORS);
-  const kept = new Float32Array(Math.ceil(count / step) * dimension);
+  const sample = new Float32Array(Math.ceil(count / step) * dimension);
   for (let row = 0, to = 0; row < count; row += step, to += dimension) {
-    kept.set(rows.subarray(row * dimension, (row + 1) * dimension), to);
+    sample.set(rows.subarray(row * dimension, (row + 1) * dimension), to);
   }
-  return kept;
+  return sample;
 }
 
 async function runOnMainThread(
@@ -47,14 +47,14 @@ export async function runPca(
   end: AbortSignal,
 ): Promise<PcaPlane> {
   // The buffer is transferred to the worker, so the fallback needs its own copy.
-  const order = () => ({ rows: sampledRows(rows, dimension), dimension });
+  const createRequest = () => ({ rows: sampledRows(rows, dimension), dimension });
   if (typeof Worker !== "undefined") {
     const worker = new Worker(new URL("./planeWorker.ts", import.meta.url), { type: "module", name: "plane" });
     try {
-      return await runWorkerTask<PcaPlane>(worker, order(), onProgress, end);
+      return await runWorkerTask<PcaPlane>(worker, createRequest(), onProgress, end);
     } catch (error) {
       if (!(error instanceof WorkerFailedError)) throw error;
     }
   }
-  return await runOnMainThread(order(), onProgress, end);
+  return await runOnMainThread(createRequest(), onProgress, end);
 }

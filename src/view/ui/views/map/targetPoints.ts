@@ -18,18 +18,18 @@ export function scoreItems(model: MapModel, query: Float32Array): readonly Mappe
   return model.ids.map((id, position) => {
     const row = model.rowOf(position);
     let score = 0;
-    for (let at = 0; at < row.length; at += 1) score += (row[at] ?? 0) * (query[at] ?? 0);
+    for (let index = 0; index < row.length; index += 1) score += (row[index] ?? 0) * (query[index] ?? 0);
     return { id, score, ...itemCoordinates(model, position) };
   });
 }
 
 /** The positions of the items to draw. */
 export function samplePositions(items: readonly MappedItem[]): readonly number[] {
-  const all = range(items.length);
-  if (items.length <= MAX_TARGET_POINTS) return all;
-  all.sort((one, other) => (items[other]?.score ?? 0) - (items[one]?.score ?? 0));
+  const indices = range(items.length);
+  if (items.length <= MAX_TARGET_POINTS) return indices;
+  indices.sort((a, b) => (items[b]?.score ?? 0) - (items[a]?.score ?? 0));
   const stride = Math.ceil((items.length - NEAREST_POINTS) / (MAX_TARGET_POINTS - NEAREST_POINTS));
-  return all.filter((_, rank) => rank < NEAREST_POINTS || (rank - NEAREST_POINTS) % stride === 0);
+  return indices.filter((_, rank) => rank < NEAREST_POINTS || (rank - NEAREST_POINTS) % stride === 0);
 }
 
 export function isStoredOn(model: MapModel, id: ReplicaId, position: number): boolean {

@@ -2,16 +2,16 @@
 
 /** Runs `work` at most once per `interval` milliseconds, with a trailing call after the last request. */
 export function throttled(interval: number, work: () => void) {
-  let doneAt = Number.NEGATIVE_INFINITY;
+  let lastRunAt = Number.NEGATIVE_INFINITY;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const run = () => {
     timer = undefined;
-    doneAt = performance.now();
+    lastRunAt = performance.now();
     work();
   };
   return {
     request: () => {
-      const wait = doneAt + interval - performance.now();
+      const wait = lastRunAt + interval - performance.now();
       if (wait <= 0 && timer === undefined) run();
       else timer ??= setTimeout(run, wait);
     },

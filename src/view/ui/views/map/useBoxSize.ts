@@ -18,7 +18,7 @@ export function useBoxSize(): readonly [BoxSize, RefCallback<HTMLElement>] {
     const measure = (): void => {
       const { clientWidth: width, clientHeight: height } = element;
       const em = Number.parseFloat(getComputedStyle(element).fontSize) || USUAL_SIZE.em;
-      if (width > 0 && height > 0) setSize((known) => keepIfEqual(known, { width, height, em }));
+      if (width > 0 && height > 0) setSize((previous) => keepIfEqual(previous, { width, height, em }));
     };
     measure();
     const sizes = new ResizeObserver(measure);

@@ -15,18 +15,18 @@ export interface Playback {
 
 /** Starts again whenever `key` changes, and stays at the start while it is undefined. */
 export function useHops(key: string | undefined, count: number): Playback {
-  const isStill = useMediaQuery(REDUCED_MOTION_QUERY);
-  const [played, setPlayed] = useState({ key, hops: 0 });
-  if (played.key !== key) setPlayed({ key, hops: 0 });
-  const isOver = isStill || count === 0 || played.hops > count;
+  const reducesMotion = useMediaQuery(REDUCED_MOTION_QUERY);
+  const [playback, setPlayback] = useState({ key, hops: 0 });
+  if (playback.key !== key) setPlayback({ key, hops: 0 });
+  const isFinished = reducesMotion || count === 0 || playback.hops > count;
   const hopMs = Math.min(LONGEST_HOP_MS, LONGEST_PLAYBACK_MS / (count + 1));
   useEffect(() => {
-    if (played.key === undefined || isOver) return undefined;
+    if (playback.key === undefined || isFinished) return undefined;
     // A later search with more hops must not resume a playback that has ended.
-    const hops = played.hops < count ? played.hops + 1 : Number.POSITIVE_INFINITY;
-    const timer = setTimeout(() => setPlayed({ ...played, hops }), hopMs);
+    const hops = playback.hops < count ? playback.hops + 1 : Number.POSITIVE_INFINITY;
+    const timer = setTimeout(() => setPlayback({ ...playback, hops }), hopMs);
     return () => clearTimeout(timer);
-  }, [played, isOver, count, hopMs]);
+  }, [playback, isFinished, count, hopMs]);
   if (key === undefined) return { hops: 0, hopMs };
-  return { hops: isOver ? Number.POSITIVE_INFINITY : played.hops, hopMs };
+  return { hops: isFinished ? Number.POSITIVE_INFINITY : playback.hops, hopMs };
 }

@@ -9,9 +9,9 @@ export function useMapScene(): MapScene | undefined {
   const services = useServices();
   const [scene, setScene] = useState<MapScene>();
   useEffect(() => {
-    const made = new MapScene(services, createMapStore());
-    setScene(made);
-    return () => made.close();
+    const created = new MapScene(services, createMapStore());
+    setScene(created);
+    return () => created.close();
   }, [services]);
   return scene;
 }

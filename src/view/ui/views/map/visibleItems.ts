@@ -6,15 +6,15 @@ import type { MapModel } from "./mapModel.ts";
 export function listVisibleItems(
   model: MapModel,
   fit: MapTransform,
-  standings: Uint8Array,
+  itemStates: Uint8Array,
   width: number,
   height: number,
 ): readonly number[] {
-  const inSight: number[] = [];
+  const visibleItems: number[] = [];
   for (let position = 0; position < model.size; position += 1) {
-    if ((standings[position] ?? 0) === 0) continue;
+    if ((itemStates[position] ?? 0) === 0) continue;
     const { x, y } = itemPixel(model.places, position, fit);
-    if (x >= 0 && y >= 0 && x <= width && y <= height) inSight.push(position);
+    if (x >= 0 && y >= 0 && x <= width && y <= height) visibleItems.push(position);
   }
-  return inSight;
+  return visibleItems;
 }

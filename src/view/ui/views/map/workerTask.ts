@@ -7,8 +7,8 @@ export interface ProjectionTask {
   readonly dimension: number;
 }
 
-/** `share` is the part of the work that is done, from 0 to 1. */
-export type OnProgress = (share: number) => void;
+/** `progress` is the part of the work that is done, from 0 to 1. */
+export type OnProgress = (progress: number) => void;
 
 type Projection<Result> = (task: ProjectionTask, onProgress: OnProgress) => Result;
 
@@ -37,7 +37,7 @@ export async function runWorkerTask<Result>(
 ) {
   const project = wrap<Projection<Result>>(worker);
   // Comlink never settles a call that gets no answer.
-  const interrupted = new Promise<never>((_, reject) => {
+  const workerFailure = new Promise<never>((_, reject) => {
     worker.addEventListener("error", ({ message }) => {
       reject(new WorkerFailedError(message || "the worker script could not be loaded"));
     });
@@ -45,11 +45,11 @@ export async function runWorkerTask<Result>(
   });
   // Progress has a channel of its own, so it can arrive after the result.
   let isRunning = true;
-  const reportProgress: OnProgress = (share) => {
-    if (isRunning) onProgress(share);
+  const reportProgress: OnProgress = (progress) => {
+    if (isRunning) onProgress(progress);
   };
   try {
-    return await Promise.race([project(transfer(task, [task.rows.buffer]), proxy(reportProgress)), interrupted]);
+    return await Promise.race([project(transfer(task, [task.rows.buffer]), proxy(reportProgress)), workerFailure]);
   } finally {
     isRunning = false;
     project[releaseProxy]();

@@ -4,9 +4,9 @@ import { type MachineId, machineName, shardName } from "../../../../model/protoc
 import type { HashRing, PlacementChange } from "./hashRing.ts";
 
 function HostedShards({ before, after, machine }: PlacementChange & { readonly machine: MachineId }) {
-  const hosted = after.flatMap((hosts, shard) => (hosts.includes(machine) ? [shard] : []));
-  if (hosted.length === 0) return <span className="quiet">none</span>;
-  return hosted.map((shard) => {
+  const hostedShards = after.flatMap((hosts, shard) => (hosts.includes(machine) ? [shard] : []));
+  if (hostedShards.length === 0) return <span className="quiet">none</span>;
+  return hostedShards.map((shard) => {
     const hasMoved = !before[shard]?.includes(machine);
     return (
       <span key={shard} className="hash-ring-shard" data-moved={hasMoved ? "" : undefined}>

@@ -14,8 +14,8 @@ const MACHINE_LABEL_GAP = 0.066;
 const ARROW_GAP = 0.009;
 const MIN_ARROW_LENGTH = 0.035;
 
-function toPoint(at: number, radius: number = RADIUS.ring): string {
-  const angle = 2 * Math.PI * at;
+function toPoint(position: number, radius: number = RADIUS.ring): string {
+  const angle = 2 * Math.PI * position;
   return `${(radius * Math.sin(angle)).toFixed(1)} ${(-radius * Math.cos(angle)).toFixed(1)}`;
 }
 
@@ -25,8 +25,8 @@ function traceArc(from: number, to: number): string {
   return `M${toPoint(from)}${curve}${toPoint((from + to) / 2)}${curve}${toPoint(to)}`;
 }
 
-function isOnArc({ from, at: to }: RingArc, at: number): boolean {
-  return (at > from && at <= to) || at - 1 > from;
+function isOnArc({ from, at: to }: RingArc, position: number): boolean {
+  return (position > from && position <= to) || position - 1 > from;
 }
 
 function describeRing({ arcs, takenArcs, shards }: HashRing): string {
@@ -42,12 +42,12 @@ function describeRing({ arcs, takenArcs, shards }: HashRing): string {
 }
 
 function CentreText({ ring: { arcs, shards, takenArcs } }: { readonly ring: HashRing }) {
-  const moved = shards.filter(({ hasMoved }) => hasMoved).length;
-  const hasChanged = takenArcs.length > 0 || moved > 0;
+  const movedCount = shards.filter(({ hasMoved }) => hasMoved).length;
+  const hasChanged = takenArcs.length > 0 || movedCount > 0;
   return (
     <>
       <text className="bold" y={-14}>
-        {hasChanged ? `${moved} of ${shards.length}` : shards.length}
+        {hasChanged ? `${movedCount} of ${shards.length}` : shards.length}
       </text>
       <text y={14}>{hasChanged ? "moved" : `shard${shards.length === 1 ? "" : "s"}`}</text>
       {arcs.length > MAX_LABELLED_RING_POINTS ? (
@@ -91,12 +91,12 @@ export function RingOutline({
 
 export function RingFigure({ ring }: { readonly ring: HashRing }) {
   const { arcs, shards } = ring;
-  const labelled = selectLabelledArcs(ring);
-  const barWidth = labelled.length === arcs.length ? 8 : 4;
+  const labelledArcs = selectLabelledArcs(ring);
+  const barWidth = labelledArcs.length === arcs.length ? 8 : 4;
   return (
     <svg className="hash-ring-figure" viewBox="-200 -200 400 400" role="img" aria-label={describeRing(ring)}>
       <RingOutline ring={ring} tickLength={12} />
-      {labelled.map(({ from, at }) => (
+      {labelledArcs.map(({ from, at }) => (
         <g key={at} transform={`rotate(${360 * at})`}>
           <rect x={-barWidth / 2} y={-RADIUS.ring - 13} width={barWidth} height={26} />
           {at - from < MIN_ARROW_LENGTH ? null : (
@@ -104,7 +104,7 @@ export function RingFigure({ ring }: { readonly ring: HashRing }) {
           )}
         </g>
       ))}
-      {spreadLabels(labelled, MACHINE_LABEL_GAP).map(({ machine, at, labelAt }) => (
+      {spreadLabels(labelledArcs, MACHINE_LABEL_GAP).map(({ machine, at, labelAt }) => (
         <g key={at}>
           <path className="hash-ring-line" d={`M${toPoint(at, RADIUS.bar)}L${toPoint(labelAt, RADIUS.machineLine)}`} />
           <text className="bold" transform={`translate(${toPoint(labelAt, RADIUS.machineLabel)})`}>

@@ -5,13 +5,13 @@ import { type MachineId, machineName } from "../../../../model/protocol/shards/s
 import type { RingLayout } from "./hashRing.ts";
 import { RingOutline } from "./RingFigure.tsx";
 
-function Share({ ring, machine }: { readonly ring: RingLayout; readonly machine: MachineId }): ReactNode {
-  const share = ring.arcs.reduce((sum, arc) => sum + (arc.machine === machine ? arc.at - arc.from : 0), 0);
+function RingShare({ ring, machine }: { readonly ring: RingLayout; readonly machine: MachineId }): ReactNode {
+  const fraction = ring.arcs.reduce((sum, arc) => sum + (arc.machine === machine ? arc.at - arc.from : 0), 0);
   // An even share fills a third of the cell.
-  const width = `${Math.min(60, (100 * share * ring.machines.length) / 3)}%`;
+  const width = `${Math.min(60, (100 * fraction * ring.machines.length) / 3)}%`;
   return (
     <td className="digits unbroken">
-      <span className="hash-ring-share" style={{ width }} /> {Math.round(100 * share)}%
+      <span className="hash-ring-share" style={{ width }} /> {Math.round(100 * fraction)}%
     </td>
   );
 }
@@ -23,8 +23,8 @@ interface VirtualNodesProps {
 
 export function VirtualNodes({ actual, alternative }: VirtualNodesProps): ReactNode {
   const points = plural(alternative.virtualNodes, "point");
-  const [owner, ...others] = new Set(alternative.takenArcs.map(({ machine }) => machineName(machine)));
-  const legend = owner === undefined ? "" : `thick arcs: ${others.length === 0 ? owner : "moved"}`;
+  const [firstOwner, ...otherOwners] = new Set(alternative.takenArcs.map(({ machine }) => machineName(machine)));
+  const legend = firstOwner === undefined ? "" : `thick arcs: ${otherOwners.length === 0 ? firstOwner : "moved"}`;
   return (
     <div className="hash-ring-frame">
       <svg
@@ -55,8 +55,8 @@ export function VirtualNodes({ actual, alternative }: VirtualNodesProps): ReactN
             {actual.machines.map((machine) => (
               <tr key={machine}>
                 <th scope="row">{machineName(machine)}</th>
-                <Share ring={actual} machine={machine} />
-                <Share ring={alternative} machine={machine} />
+                <RingShare ring={actual} machine={machine} />
+                <RingShare ring={alternative} machine={machine} />
               </tr>
             ))}
           </tbody>

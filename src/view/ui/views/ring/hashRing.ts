@@ -65,32 +65,32 @@ function listStayingMachines({ machines }: ShardedClusterFrame): readonly Machin
 
 /** `virtualNodes` can differ from the run's own setting. */
 export function layOutRing(frame: ShardedClusterFrame, { seed, cluster }: RunConfig, virtualNodes: number): RingLayout {
-  const placing = { ...frame.config, seed, copies: cluster.replicaCount, virtualNodes };
+  const placementConfig = { ...frame.config, seed, copies: cluster.replicaCount, virtualNodes };
   const locate = (machines: readonly MachineId[]) =>
-    listRingPoints(placing, machines).map(({ machine, at }) => ({ machine, at: at / HASH_RANGE }));
-  const [initial, current] = [locate(replicaIds(placing.machines)), locate(listStayingMachines(frame))];
+    listRingPoints(placementConfig, machines).map(({ machine, at }) => ({ machine, at: at / HASH_RANGE }));
+  const [initial, current] = [locate(replicaIds(placementConfig.machines)), locate(listStayingMachines(frame))];
   const boundaries = [...new Set([...initial, ...current].map(({ at }) => at))].sort((a, b) => a - b);
-  const stretches = listArcs(boundaries.map((at) => ({ at, machine: findOwner(current, at) })));
+  const arcs = listArcs(boundaries.map((position) => ({ at: position, machine: findOwner(current, position) })));
   return {
     virtualNodes,
     machines: frame.machines.map(({ id }) => id),
     arcs: listArcs(current),
-    takenArcs: stretches.filter(({ at, machine }) => findOwner(initial, at) !== machine),
+    takenArcs: arcs.filter(({ at, machine }) => findOwner(initial, at) !== machine),
   };
 }
 
 export function buildHashRing(frame: ShardedClusterFrame, config: RunConfig): HashRing {
   const { seed, cluster } = config;
-  const placing = { ...frame.config, seed, copies: cluster.replicaCount };
-  const [before, after] = [computePlacement(placing), getPlacementState(frame).table];
+  const placementConfig = { ...frame.config, seed, copies: cluster.replicaCount };
+  const [before, after] = [computePlacement(placementConfig), getPlacementState(frame).table];
   return {
-    ...layOutRing(frame, config, placing.virtualNodes),
+    ...layOutRing(frame, config, placementConfig.virtualNodes),
     shards: after.map((hosts, shard) => ({
       name: shardName(shard),
       at: hashShard(shard, seed) / HASH_RANGE,
       hasMoved: countMovedReplicas(before.slice(shard, shard + 1), [hosts]) > 0,
     })),
     actual: { before, after },
-    modulo: computeModuloPlacements(placing, listStayingMachines(frame)),
+    modulo: computeModuloPlacements(placementConfig, listStayingMachines(frame)),
   };
 }

@@ -6,11 +6,11 @@ export function showsModulo(progress: LessonProgress | undefined): boolean {
   const scene = progress && getCurrentScene(progress);
   if (progress === undefined || scene === undefined) return false;
   const isAnswered = progress.step === "answered" || progress.step === "over";
-  const unanswered = progress.lesson.scenes.slice(progress.sceneIndex + (isAnswered ? 1 : 0));
-  if (unanswered.some(({ ask }) => ask?.measure.of === "moduloMoves")) return false;
+  const unansweredScenes = progress.lesson.scenes.slice(progress.sceneIndex + (isAnswered ? 1 : 0));
+  if (unansweredScenes.some(({ ask }) => ask?.measure.of === "moduloMoves")) return false;
   const { ask, provided = [] } = scene;
-  const ofAnswer = ask !== undefined && isAnswered ? [ask, ...(ask.provided ?? [])] : [];
-  return [...provided, ...ofAnswer].some(({ measure }) => measure.of === "moduloMoves");
+  const answeredQuestions = ask !== undefined && isAnswered ? [ask, ...(ask.provided ?? [])] : [];
+  return [...provided, ...answeredQuestions].some(({ measure }) => measure.of === "moduloMoves");
 }
 
 /** True until the student has guessed how many replicas move, because the marked arcs contain the answer. */

@@ -21,9 +21,9 @@ export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
   const listId = useId();
   const { events, elections } = row;
   const { at, sequence } = elections.at(-1) ?? elections[0];
-  const words = describeFeedRow(row, context);
+  const text = describeFeedRow(row, context);
   const left = events.length - MAX_LISTED_EVENTS;
-  const Sign = isOpen ? ChevronDown : ChevronRight;
+  const Icon = isOpen ? ChevronDown : ChevronRight;
   return (
     <EventLine event={events[0]} isLater={isLater}>
       <div>
@@ -35,10 +35,10 @@ export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
             aria-controls={isOpen ? listId : undefined}
             onClick={() => setOpen(!isOpen)}
           >
-            <Sign size={16} strokeWidth={2.5} aria-hidden="true" />
-            {words}
+            <Icon size={16} strokeWidth={2.5} aria-hidden="true" />
+            {text}
           </button>
-          <WhyButton question={{ kind: "fact", at, sequence }} about={words} />
+          <WhyButton question={{ kind: "fact", at, sequence }} about={text} />
         </div>
         {isOpen ? (
           <ol className="pad-y-1 pad-x-3 quiet plain" id={listId} aria-label="Failed elections, newest first">

@@ -62,15 +62,15 @@ interface RowProps extends Pick<EventLineProps, "event" | "isLater"> {
 }
 
 export function EventRow({ event, context, isLater }: RowProps) {
-  const words = describeEvent(event, context);
+  const text = describeEvent(event, context);
   const isWarning = isAtRisk(event, context);
   return (
     <EventLine event={event} isLater={isLater} isWarning={isWarning}>
       <span>
         {isLossOrViolation(event) ? <LossIcon isWarning={isWarning} /> : null}
-        {words}
+        {text}
         {isExplainable(event) ? (
-          <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} about={words} />
+          <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} about={text} />
         ) : null}
       </span>
     </EventLine>

@@ -15,15 +15,15 @@ interface WritesRowProps {
 export function WritesRow({ row, context, isLater }: WritesRowProps) {
   const openDialog = useView((state) => state.openDialog);
   const [first] = getRowEvents(row);
-  const words = describeFeedRow(row, context);
+  const text = describeFeedRow(row, context);
   const isWarning = isAtRisk(first, context);
   const list = row.kind === "losses" ? "lost" : "failed";
   return (
     <EventLine event={first} isLater={isLater} isWarning={isWarning}>
       <span>
         {list === "lost" ? <LossIcon isWarning={isWarning} /> : null}
-        {words}
-        <WhyButton question={{ kind: "fact", at: first.at, sequence: first.sequence }} about={words} />{" "}
+        {text}
+        <WhyButton question={{ kind: "fact", at: first.at, sequence: first.sequence }} about={text} />{" "}
         {/* The list ends at the playhead. */}
         {isLater ? null : (
           <LinkButton onPress={() => openDialog({ kind: "writes", list })}>

@@ -9,9 +9,9 @@ interface PlayheadState {
 }
 
 /** Playback never runs backwards or advances while paused, so either one means that the user moved the playhead. */
-export function hasUserSeeked(before: PlayheadState, after: PlayheadState): boolean {
-  const stands = !before.playing && !after.playing;
-  return after.now < before.now || (stands && after.now !== before.now);
+export function hasUserSeeked(previous: PlayheadState, next: PlayheadState): boolean {
+  const isPaused = !previous.playing && !next.playing;
+  return next.now < previous.now || (isPaused && next.now !== previous.now);
 }
 
 /** The scroll offset that centres the marker, or the current offset if the marker is already visible. */
@@ -19,23 +19,23 @@ export function computeScrollTop(
   panel: { readonly top: number; readonly height: number; readonly scrolled: number },
   line: { readonly top: number; readonly height: number },
 ): number {
-  const above = line.top - panel.top;
-  if (above >= 0 && above + line.height <= panel.height) return panel.scrolled;
-  return Math.max(0, panel.scrolled + above - (panel.height - line.height) / 2);
+  const offsetTop = line.top - panel.top;
+  if (offsetTop >= 0 && offsetTop + line.height <= panel.height) return panel.scrolled;
+  return Math.max(0, panel.scrolled + offsetTop - (panel.height - line.height) / 2);
 }
 
 const SCROLL_KEYS: ReadonlySet<string> = new Set(["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End", " "]);
 
 function watchManualScroll(panel: HTMLElement, hasUserScrolled: { current: boolean }): () => void {
   const stop = new AbortController();
-  const byHand = () => {
+  const onManualScroll = () => {
     hasUserScrolled.current = true;
   };
   for (const kind of ["wheel", "touchmove"] as const) {
-    panel.addEventListener(kind, byHand, { passive: true, signal: stop.signal });
+    panel.addEventListener(kind, onManualScroll, { passive: true, signal: stop.signal });
   }
-  panel.addEventListener("pointerdown", ({ target }) => target === panel && byHand(), { signal: stop.signal });
-  panel.addEventListener("keydown", ({ key }) => SCROLL_KEYS.has(key) && byHand(), { signal: stop.signal });
+  panel.addEventListener("pointerdown", ({ target }) => target === panel && onManualScroll(), { signal: stop.signal });
+  panel.addEventListener("keydown", ({ key }) => SCROLL_KEYS.has(key) && onManualScroll(), { signal: stop.signal });
   return () => stop.abort();
 }
 
@@ -49,21 +49,21 @@ function revealMarker(panel: HTMLElement, line: Element | null): void {
 }
 
 /** Scrolls the panel that contains `list` to the playhead marker, or to the top if there is no marker. */
-export function useScrollToPlayhead(list: RefObject<HTMLElement | null>, standing: PlayheadState): void {
+export function useScrollToPlayhead(list: RefObject<HTMLElement | null>, playhead: PlayheadState): void {
   const hasUserScrolled = useRef(false);
-  const before = useRef<PlayheadState>({ now: standing.now, playing: standing.playing, isBack: false });
+  const previous = useRef<PlayheadState>({ now: playhead.now, playing: playhead.playing, isBack: false });
   useEffect(() => {
     const panel = list.current?.closest<HTMLElement>(".panel-body");
     return panel ? watchManualScroll(panel, hasUserScrolled) : undefined;
   }, [list]);
   useEffect(() => {
-    const { current: last } = before;
-    before.current = standing;
-    if (hasUserSeeked(last, standing)) hasUserScrolled.current = false;
+    const { current: last } = previous;
+    previous.current = playhead;
+    if (hasUserSeeked(last, playhead)) hasUserScrolled.current = false;
     // During live playback, new events appear at the top. Do not scroll away from what the user is reading.
-    const moves = hasUserSeeked(last, standing) || standing.isBack || last.isBack;
+    const shouldScroll = hasUserSeeked(last, playhead) || playhead.isBack || last.isBack;
     const panel = list.current?.closest<HTMLElement>(".panel-body");
-    if (!moves || hasUserScrolled.current || !panel) return;
+    if (!shouldScroll || hasUserScrolled.current || !panel) return;
     revealMarker(panel, list.current?.querySelector(".event-now") ?? null);
   });
 }

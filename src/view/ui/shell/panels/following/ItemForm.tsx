@@ -38,8 +38,8 @@ interface ItemFormProps {
 async function findFreeId(session: ClusterSession): Promise<string> {
   const { config, commands } = (await session.inputs()).inputs;
   const { dataset } = config.workload;
-  const written = commands.flatMap(({ command }) => (command.kind === "write" ? [command.draft.id] : []));
-  return freshItemId(new Set([...written, ...(isImportedDataset(dataset) ? listReservedIds(dataset) : [])]));
+  const writtenIds = commands.flatMap(({ command }) => (command.kind === "write" ? [command.draft.id] : []));
+  return freshItemId(new Set([...writtenIds, ...(isImportedDataset(dataset) ? listReservedIds(dataset) : [])]));
 }
 
 export function ItemForm({ title, kind, item, items, client, onClose }: ItemFormProps): ReactNode {
@@ -60,23 +60,31 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
   const categories = items.flatMap(({ payload }) => (payload.kind === "product" ? [payload.category] : []));
 
   const send = async (): Promise<void> => {
-    const embedded = embedsText ? await embedImportedText(services, dataset, fields.description) : undefined;
+    const embedResult = embedsText ? await embedImportedText(services, dataset, fields.description) : undefined;
     // The user may have closed the form while the model was loading.
     if (form.current === null) return;
-    if (embedded?.ok === false) return setProblems({ description: embedded.message });
+    if (embedResult?.ok === false) return setProblems({ description: embedResult.message });
     const basis = isImportedDataset(dataset)
-      ? { dimension: dataset.dimension, values: embedded?.vector ?? item?.latest?.embedding.values }
+      ? { dimension: dataset.dimension, values: embedResult?.vector ?? item?.latest?.embedding.values }
       : undefined;
     // If the word vectors fail to load, building the draft reports the error.
     if (kind === "product" && embedding !== undefined) await loadWordTable().catch(() => undefined);
-    const made = parseWriteForm(kind, item?.id ?? (await findFreeId(services.session)), fields, basis, embedding);
-    if (!made.ok) return setProblems(made.problems);
-    const isSent = await sendItemRequest(services, { kind: "write", client, draft: made.draft }, ({ field, message }) =>
-      setProblems({ [toFormFieldName(field)]: message }),
+    const draftResult = parseWriteForm(
+      kind,
+      item?.id ?? (await findFreeId(services.session)),
+      fields,
+      basis,
+      embedding,
+    );
+    if (!draftResult.ok) return setProblems(draftResult.problems);
+    const isSent = await sendItemRequest(
+      services,
+      { kind: "write", client, draft: draftResult.draft },
+      ({ field, message }) => setProblems({ [toFormFieldName(field)]: message }),
     );
     if (!isSent) return;
-    const cut = describeCutTexts(embedded?.isCut ? 1 : 0);
-    if (cut !== undefined) services.store.getState().notify(cut);
+    const truncationNote = describeCutTexts(embedResult?.isCut ? 1 : 0);
+    if (truncationNote !== undefined) services.store.getState().notify(truncationNote);
     onClose();
   };
   const submit = async (event: SyntheticEvent): Promise<void> => {

@@ -23,21 +23,22 @@ interface RequestProps {
 
 function PriceForm({ item, client, children }: RequestProps & { readonly children: ReactNode }): ReactNode {
   const services = useServices();
-  const [typed, setTyped] = useState<string>();
+  const [typedText, setTypedText] = useState<string>();
   const [problem, setProblem] = useState<string>();
   // A quick second click comes before the frame that has the first price.
-  const [sent, setSent] = useState<readonly number[]>([]);
+  const [sentIds, setSentIds] = useState<readonly number[]>([]);
   const problemId = useId();
-  const text = typed ?? (item?.latest === undefined ? "" : String(suggestPrice([...item.prices, ...sent]) / 100));
+  const text =
+    typedText ?? (item?.latest === undefined ? "" : String(suggestPrice([...item.prices, ...sentIds]) / 100));
   const write = async (): Promise<void> => {
     if (item?.latest === undefined) return;
     const price = parsePrice(text);
     const draft = price === undefined ? undefined : createPriceChange(item, price);
     if (price === undefined || draft === undefined) return setProblem(PRICE_PROBLEM);
     setProblem(undefined);
-    setSent([price]);
+    setSentIds([price]);
     if (await sendItemRequest(services, { kind: "write", client, draft }, ({ message }) => setProblem(message)))
-      setTyped((now) => (now === text ? undefined : now));
+      setTypedText((now) => (now === text ? undefined : now));
   };
   return (
     <form
@@ -57,7 +58,7 @@ function PriceForm({ item, client, children }: RequestProps & { readonly childre
           autoComplete="off"
           inputMode="decimal"
           value={text}
-          onChange={({ target }) => setTyped(target.value)}
+          onChange={({ target }) => setTypedText(target.value)}
         />
       </span>
       <Button type="submit" aria-disabled={item?.latest === undefined}>
@@ -73,11 +74,11 @@ export function RequestControls({ item, client, hasPrice }: RequestProps & { rea
   const services = useServices();
   const replicas = useReplicaIds();
   const [source, setSource] = useState(BY_READ_POLICY);
-  const to = replicas.find((one) => shownName(one) === source);
-  const read = (): void => {
+  const to = replicas.find((replica) => shownName(replica) === source);
+  const sendRead = (): void => {
     if (item !== undefined) void sendItemRequest(services, { kind: "read", client, id: item.id, ...(to && { to }) });
   };
-  const readButton = <Button {...ariaButtonProps(item !== undefined, read)}>Read</Button>;
+  const readButton = <Button {...ariaButtonProps(item !== undefined, sendRead)}>Read</Button>;
   return (
     <>
       <div className="write-route row wrap apart gap-1">

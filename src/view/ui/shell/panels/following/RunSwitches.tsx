@@ -14,7 +14,7 @@ function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): 
   const { readRepair, hintedHandoff, antiEntropy } = settings;
   const [lastRepair, setLastRepair] = useState(DEFAULT_LEADERLESS.readRepair);
   if (readRepair !== "off" && readRepair !== lastRepair) setLastRepair(readRepair);
-  const set = (part: Partial<LeaderlessConfig>): void =>
+  const update = (part: Partial<LeaderlessConfig>): void =>
     void changeConfig(services, ({ cluster }) => ({
       kind: "setLeaderless",
       settings: { ...leaderlessConfigOf(cluster), ...part },
@@ -24,10 +24,10 @@ function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): 
       <SwitchField
         label="Read repair"
         on={readRepair !== "off"}
-        onChange={(on) => set({ readRepair: on ? lastRepair : "off" })}
+        onChange={(isOn) => update({ readRepair: isOn ? lastRepair : "off" })}
       />
-      <SwitchField label="Hinted handoff" on={hintedHandoff} onChange={(on) => set({ hintedHandoff: on })} />
-      <SwitchField label="Anti-entropy" on={antiEntropy} onChange={(on) => set({ antiEntropy: on })} />
+      <SwitchField label="Hinted handoff" on={hintedHandoff} onChange={(isOn) => update({ hintedHandoff: isOn })} />
+      <SwitchField label="Anti-entropy" on={antiEntropy} onChange={(isOn) => update({ antiEntropy: isOn })} />
     </>
   );
 }

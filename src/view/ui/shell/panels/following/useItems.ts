@@ -18,8 +18,8 @@ export function useItems(isListed: boolean): ItemList {
   const [problem, setProblem] = useState<string>();
   const load = useCallback(async () => {
     try {
-      const found = isListed ? await session.ask("items") : [];
-      setItems([...found].sort((one, other) => one.payload.name.localeCompare(other.payload.name)));
+      const listedItems = isListed ? await session.ask("items") : [];
+      setItems([...listedItems].sort((a, b) => a.payload.name.localeCompare(b.payload.name)));
       setProblem(undefined);
     } catch (error) {
       setItems([]);

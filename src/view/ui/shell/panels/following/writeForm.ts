@@ -83,11 +83,11 @@ function productDraft(id: string, fields: WriteFields, embedding?: ShopEmbedding
   const checked = productSchema.safeParse({ ...fields, price: fields.price.trim() || "0" });
   if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
   const { name, description, category, price } = checked.data;
-  const embedded = embedProduct(name, description, category, embedding);
-  if (!embedded.ok) return { ok: false, problems: { name: embedded.message } };
+  const embedResult = embedProduct(name, description, category, embedding);
+  if (!embedResult.ok) return { ok: false, problems: { name: embedResult.message } };
   const priceCents = parsePrice(price) ?? 0;
   const payload = { kind: "product" as const, name, description, category, priceCents };
-  return { ok: true, draft: { kind: "put", id, values: embedded.vector, payload } };
+  return { ok: true, draft: { kind: "put", id, values: embedResult.vector, payload } };
 }
 
 function colourDraft(id: string, fields: WriteFields): DraftResult {
@@ -95,10 +95,10 @@ function colourDraft(id: string, fields: WriteFields): DraftResult {
   if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
   const parsed = parseColour(checked.data.hex);
   if (!parsed.ok) return { ok: false, problems: { hex: parsed.message } };
-  const embedded = embedQuery("colours", parsed.hex);
-  if (!embedded.ok) return { ok: false, problems: { hex: embedded.message } };
+  const embedding = embedQuery("colours", parsed.hex);
+  if (!embedding.ok) return { ok: false, problems: { hex: embedding.message } };
   const payload = { kind: "colour" as const, name: checked.data.name, hex: parsed.hex };
-  return { ok: true, draft: { kind: "put", id, values: embedded.vector, payload } };
+  return { ok: true, draft: { kind: "put", id, values: embedding.vector, payload } };
 }
 
 /** The vector in a typed text, scaled to unit length, or an error message. */
@@ -107,11 +107,11 @@ function parseVector(text: string, dimension: number): Float32Array | string {
     .replace(/[[\]]/g, " ")
     .split(/[\s,;]+/)
     .filter((part) => part !== "");
-  const wrong = parts.find((part) => !Number.isFinite(Number(part)));
-  if (wrong !== undefined) return `“${wrong.slice(0, 24)}” is not a number.`;
+  const invalidPart = parts.find((part) => !Number.isFinite(Number(part)));
+  if (invalidPart !== undefined) return `“${invalidPart.slice(0, 24)}” is not a number.`;
   if (parts.length !== dimension) return `This vector has ${parts.length} numbers, but the dataset needs ${dimension}.`;
   const sums = parts.map(Number);
-  const largest = sums.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
+  const largest = sums.reduce((max, value) => Math.max(max, Math.abs(value)), 0);
   return (
     tryNormalize(sums.map((value) => value / (largest || 1))) ??
     "The vector cannot be all zeros, because it would have no direction."
@@ -119,9 +119,9 @@ function parseVector(text: string, dimension: number): Float32Array | string {
 }
 
 function rowDraft(id: string, fields: WriteFields, { dimension, values }: RowVectorInfo): DraftResult {
-  const given = fields.vector.trim();
+  const vectorText = fields.vector.trim();
   const missing = `Paste ${dimension} numbers, or choose an item to update.`;
-  const numbers = given === "" ? (values ?? missing) : parseVector(given, dimension);
+  const numbers = vectorText === "" ? (values ?? missing) : parseVector(vectorText, dimension);
   if (typeof numbers === "string") return { ok: false, problems: { vector: numbers } };
   return { ok: true, draft: { kind: "put", id, values: numbers, payload: rowPayload(id, fields.description) } };
 }
@@ -147,7 +147,7 @@ export function parseWriteForm(
 }
 
 /** A name weighs most in a vector, so a new description alone would rarely change a product's rank. */
-const EDITIONS = [
+const NAME_VARIANTS = [
   { suffix: "summer edition", description: "Light and colourful, made for beach holidays, garden parties and picnics" },
   { suffix: "gift edition", description: "Signed and numbered, sold in a wooden box with a certificate" },
 ] as const;
@@ -158,20 +158,20 @@ export function suggestRewrite(payload: ItemPayload): WriteFields {
   const fields = { ...EMPTY_FIELDS, name: payload.name };
   if (payload.kind === "row") return { ...fields, description: payload.text };
   if (payload.kind === "colour") return { ...fields, hex: OTHER_COLOURS.find((hex) => hex !== payload.hex) ?? "" };
-  const { suffix, description } = EDITIONS[payload.name.endsWith(EDITIONS[0].suffix) ? 1 : 0];
+  const { suffix, description } = NAME_VARIANTS[payload.name.endsWith(NAME_VARIANTS[0].suffix) ? 1 : 0];
   const name = `${payload.name.split(" ")[0]} ${suffix}`;
   return { ...fields, name, description, category: payload.category, price: (payload.priceCents / 100).toFixed(2) };
 }
 
 /** The first free id for a new item: "my-1", "my-2", and so on. */
-export function freshItemId(taken: ReadonlySet<string>): string {
+export function freshItemId(takenIds: ReadonlySet<string>): string {
   let number = 1;
-  while (taken.has(`my-${number}`)) number += 1;
+  while (takenIds.has(`my-${number}`)) number += 1;
   return `my-${number}`;
 }
 
 /** Maps the field named in a rejected command to the form field that shows the error. */
 export function toFormFieldName(field: string): keyof WriteFields {
   const fields = ["description", "category", "price", "hex"] as const;
-  return fields.find((known) => known === field) ?? "name";
+  return fields.find((candidate) => candidate === field) ?? "name";
 }

@@ -22,14 +22,14 @@ export function Facts({ table: { title, columns, rows }, isComparison }: FactsPr
         </tr>
       </thead>
       <tbody>
-        {[...rows.entries()].map(([place, [name, ...cells]]) => (
-          <tr key={place}>
+        {[...rows.entries()].map(([rowIndex, [name, ...cells]]) => (
+          <tr key={rowIndex}>
             <th scope="row" className="plain unbroken">
               {name}
             </th>
-            {columns.slice(1).map((column, at) => (
-              <td key={column} className={isComparison && at === 0 ? "bold" : undefined}>
-                {String(cells[at] ?? "")}
+            {columns.slice(1).map((column, index) => (
+              <td key={column} className={isComparison && index === 0 ? "bold" : undefined}>
+                {String(cells[index] ?? "")}
               </td>
             ))}
           </tr>

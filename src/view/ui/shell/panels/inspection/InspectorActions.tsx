@@ -25,9 +25,13 @@ function DelayMenu(props: PopupProps): ReactNode {
   const services = useServices();
   return (
     <PopupMenu {...props} align="start">
-      {MESSAGE_DELAYS.map((by) => (
-        <Menu.Item key={by} className="menu-item" onClick={() => actOnMessage(services, { kind: "delay", by })}>
-          Delay by {formatDuration(by)}
+      {MESSAGE_DELAYS.map((delay) => (
+        <Menu.Item
+          key={delay}
+          className="menu-item"
+          onClick={() => actOnMessage(services, { kind: "delay", by: delay })}
+        >
+          Delay by {formatDuration(delay)}
         </Menu.Item>
       ))}
     </PopupMenu>
@@ -55,7 +59,7 @@ export function MessageActions({ onDrop }: { readonly onDrop: () => void }): Rea
 
 export function ReplicaActions({ replicaId }: { readonly replicaId: ReplicaId }): ReactNode {
   const services = useServices();
-  const replica = useView(({ replicas }) => replicas.find((one) => one.replicaId === replicaId));
+  const replica = useView(({ replicas }) => replicas.find((candidate) => candidate.replicaId === replicaId));
   if (replica === undefined) return null;
   const state = services.store.getState();
   const entries = [

@@ -22,10 +22,10 @@ function WordMatch(): ReactNode {
   const comparison = useView((state) => state.comparison);
   const words = weighWords([{ text: useView((state) => state.answeredQuery.text), weight: 1 }]);
   const rows = comparison === undefined || words.length === 0 ? [] : buildSearchTable(comparison).rows;
-  const found = new Set(
+  const resultWords = new Set(
     rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? tokenize(payload.text) : [])),
   );
-  const isUnrelated = rows.length > 0 && !words.some(([word]) => found.has(word));
+  const isUnrelated = rows.length > 0 && !words.some(([word]) => resultWords.has(word));
   return isUnrelated ? <b className="ink">No result has your keywords.</b> : "Matches words.";
 }
 

@@ -14,7 +14,7 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 
 /** Width of the picture, in units of the SVG. */
-const WIDTH = 284;
+const DIAGRAM_WIDTH = 284;
 
 type PathState =
   | { readonly kind: "loading" }
@@ -28,20 +28,20 @@ const LOADING: PathState = { kind: "loading" };
 function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison): PathState {
   const { session } = useServices();
   const vector = useView((state) => state.answeredQuery.vector);
-  const [asked, setAsked] = useState<{ readonly of: ReplicaId; readonly answer: PathState }>();
+  const [result, setResult] = useState<{ readonly of: ReplicaId; readonly answer: PathState }>();
   useEffect(() => {
-    let isOver = false;
+    let isCancelled = false;
     if (replicaId === undefined || vector === undefined) return undefined;
-    const tell = (answer: PathState) => isOver || setAsked({ of: replicaId, answer });
+    const report = (answer: PathState) => isCancelled || setResult({ of: replicaId, answer });
     session.ask("searchPath", replicaId, vector, comparison.k).then(
-      (path) => tell(path === undefined ? { kind: "exact" } : { kind: "path", path }),
-      (error: unknown) => tell({ kind: "failed", problem: errorMessage(error) }),
+      (path) => report(path === undefined ? { kind: "exact" } : { kind: "path", path }),
+      (error: unknown) => report({ kind: "failed", problem: errorMessage(error) }),
     );
     return () => {
-      isOver = true;
+      isCancelled = true;
     };
   }, [session, replicaId, vector, comparison]);
-  return (asked?.of === replicaId ? asked?.answer : undefined) ?? LOADING;
+  return (result?.of === replicaId ? result?.answer : undefined) ?? LOADING;
 }
 
 function Mark({ mark }: { readonly mark: LayerMark }) {
@@ -56,74 +56,74 @@ function Mark({ mark }: { readonly mark: LayerMark }) {
 }
 
 function LayerDiagram({ path }: { readonly path: SearchPath }) {
-  const picture = useMemo(() => layoutHnswDiagram(path, WIDTH), [path]);
+  const diagram = useMemo(() => layoutHnswDiagram(path, DIAGRAM_WIDTH), [path]);
   return (
     <svg
       className="search-path-picture wide block"
-      viewBox={`0 0 ${picture.width} ${picture.height}`}
+      viewBox={`0 0 ${diagram.width} ${diagram.height}`}
       role="img"
       aria-label={summarizePath(path)}
     >
-      {picture.bands.map(({ layer, top, height }) => (
+      {diagram.bands.map(({ layer, top, height }) => (
         <rect
           key={layer}
           className="search-path-band"
           x={0.5}
           y={top + 1.5}
-          width={picture.width - 1}
+          width={diagram.width - 1}
           height={height - 3}
           rx={3}
         />
       ))}
-      {picture.descent === "" ? null : <path className="search-path-descent" d={picture.descent} />}
-      {picture.bands.map(({ layer, nodes, top }) => (
+      {diagram.descent === "" ? null : <path className="search-path-descent" d={diagram.descent} />}
+      {diagram.bands.map(({ layer, nodes, top }) => (
         <text key={layer} className="search-path-label fine" x={8} y={top + 15}>
           {`Layer ${layer}, ${nodes.toLocaleString("en-US")} ${nodes === 1 ? "node" : "nodes"}`}
         </text>
       ))}
-      {picture.marks.map((mark, at) => (
-        <Mark key={at} mark={mark} />
+      {diagram.marks.map((mark, index) => (
+        <Mark key={index} mark={mark} />
       ))}
     </svg>
   );
 }
 
-function describeState(name: string, asked: Exclude<PathState, { kind: "path" }>, isAlive: boolean): string {
-  if (isAlive && asked.kind === "loading") return `Loading ${name}’s search path…`;
-  if (isAlive && asked.kind === "failed") return `Could not load ${name}’s search path: ${asked.problem}`;
+function describeState(name: string, pathState: Exclude<PathState, { kind: "path" }>, isAlive: boolean): string {
+  if (isAlive && pathState.kind === "loading") return `Loading ${name}’s search path…`;
+  if (isAlive && pathState.kind === "failed") return `Could not load ${name}’s search path: ${pathState.problem}`;
   return explainMissingPath(name, isAlive);
 }
 
 export default function HnswSearchPath({ comparison }: { readonly comparison: SearchComparison }) {
   const cluster = useView((state) => state.config?.cluster);
-  const present = useReplicaIds();
-  const indexed = cluster === undefined ? [] : present.filter((id) => indexSettingsOf(cluster, id) !== undefined);
-  const [wanted, setWanted] = useState<string>();
-  const chosen = indexed.find((id) => shownName(id) === wanted) ?? indexed[0];
-  const asked = usePath(chosen, comparison);
-  const isAlive = comparison.answers.find((answer) => answer.replicaId === chosen)?.alive !== false;
-  if (chosen === undefined) return null;
+  const replicaIds = useReplicaIds();
+  const indexedIds = cluster === undefined ? [] : replicaIds.filter((id) => indexSettingsOf(cluster, id) !== undefined);
+  const [chosenName, setChosenName] = useState<string>();
+  const chosenId = indexedIds.find((id) => shownName(id) === chosenName) ?? indexedIds[0];
+  const pathState = usePath(chosenId, comparison);
+  const isAlive = comparison.answers.find((answer) => answer.replicaId === chosenId)?.alive !== false;
+  if (chosenId === undefined) return null;
   return (
     <section className="part rows" aria-label="Search path">
       <SelectField
         label="Index of replica"
         row
-        value={shownName(chosen)}
-        choices={indexed.map(shownName)}
-        onChoose={setWanted}
+        value={shownName(chosenId)}
+        choices={indexedIds.map(shownName)}
+        onChoose={setChosenName}
       />
-      {asked.kind !== "path" ? (
-        <p className="note">{describeState(shownName(chosen), asked, isAlive)}</p>
+      {pathState.kind !== "path" ? (
+        <p className="note">{describeState(shownName(chosenId), pathState, isAlive)}</p>
       ) : (
         <>
-          <LayerDiagram path={asked.path} />
+          <LayerDiagram path={pathState.path} />
           <p className="note">
-            {summarizePath(asked.path)} Nodes further right are closer to the query. The square is the entry point,
+            {summarizePath(pathState.path)} Nodes further right are closer to the query. The square is the entry point,
             filled nodes were returned, and crossed nodes are deleted or replaced.
           </p>
           <details className="small">
             <summary>Step by step</summary>
-            <PathSteps steps={asked.path.steps} />
+            <PathSteps steps={pathState.path.steps} />
           </details>
         </>
       )}

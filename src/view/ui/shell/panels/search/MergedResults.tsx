@@ -33,15 +33,17 @@ interface Row {
 function listRows({ answer, items }: MergedResultsProps): readonly Row[] {
   const { best = [], returned = [] } = items ?? {};
   if (answer.outcome === "none") return best.map(({ id, score, item }) => ({ id, score, item, fault: "missing" }));
-  const found = answer.neighbours.map((one): Row => {
-    const item = returned.find(({ id, version }) => id === one.id && compareVersions(version, one.version) === 0);
-    return { ...one, item, fault: describeWrongResult(one, item?.payload) };
+  const foundRows = answer.neighbours.map((neighbour): Row => {
+    const item = returned.find(
+      ({ id, version }) => id === neighbour.id && compareVersions(version, neighbour.version) === 0,
+    );
+    return { ...neighbour, item, fault: describeWrongResult(neighbour, item?.payload) };
   });
-  const missing = (answer.missing ?? []).map((one): Row => {
-    const { score, item } = best.find(({ id }) => id === one.id) ?? {};
-    return { id: one.id, score, item, fault: describeMissingResult(one) };
+  const missing = (answer.missing ?? []).map((neighbour): Row => {
+    const { score, item } = best.find(({ id }) => id === neighbour.id) ?? {};
+    return { id: neighbour.id, score, item, fault: describeMissingResult(neighbour) };
   });
-  return [...found, ...missing].sort((a, b) => (b.score ?? -1) - (a.score ?? -1));
+  return [...foundRows, ...missing].sort((a, b) => (b.score ?? -1) - (a.score ?? -1));
 }
 
 export function MergedResults(props: MergedResultsProps): ReactNode {

@@ -46,10 +46,10 @@ interface CellProps {
 
 function Move({ shift, moved }: SearchCell) {
   if (!moved && shift === 0) return null;
-  const Sign = moved ? MovedArrow : ShiftedArrow;
+  const Icon = moved ? MovedArrow : ShiftedArrow;
   return (
     <>
-      <Sign down={shift > 0} />
+      <Icon down={shift > 0} />
       <span className="only-read"> {moved ? "moved" : "shifted by a result above"}</span>
     </>
   );
@@ -118,7 +118,7 @@ interface RowProps {
 }
 
 function Row({ row, isStacked, comparison }: RowProps) {
-  const pointing = useItemHighlight(row.item.id);
+  const highlightProps = useItemHighlight(row.item.id);
   const feed = useView((state) => (row.cells.some(({ mark }) => isLossMark(mark)) ? state.feed : NO_FEED));
   const cells = row.cells.map((cell) => (
     <Cell
@@ -130,7 +130,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
   ));
   if (!isStacked) {
     return (
-      <tr {...pointing}>
+      <tr {...highlightProps}>
         <td className="faint pad-x-1">{row.rank}</td>
         <th className="search-name plain" scope="row">
           <ItemName row={row} />
@@ -141,7 +141,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
   }
   return (
     <>
-      <tr {...pointing}>
+      <tr {...highlightProps}>
         <th className="search-name plain" scope="row" colSpan={row.cells.length + 2}>
           <div className="row">
             <span className="faint">{row.rank}</span>
@@ -196,7 +196,7 @@ function Head({ columns, outOf, isNarrow }: HeadProps) {
   );
 }
 
-function differs(column: SearchColumn): boolean {
+function isDivergent(column: SearchColumn): boolean {
   return column.alive && summarizeSearchFaults(column) !== "correct";
 }
 
@@ -225,11 +225,11 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
     return <p className="rows quiet starts pad-y-2">There are no acknowledged items to find.</p>;
   }
   const rows = showsOnlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
-  const hidden = table.rows.length - rows.length;
-  const isOfColours = table.rows[0]?.item.payload.kind === "colour";
-  const isNarrow = columns.length > (isOfColours ? STACK_COLOURS_ABOVE_COLUMNS : STACK_ABOVE_COLUMNS);
-  const hasFaults = columns.some(differs);
-  const answering = columns.filter((column) => column.alive).length;
+  const hiddenCount = table.rows.length - rows.length;
+  const showsColours = table.rows[0]?.item.payload.kind === "colour";
+  const isNarrow = columns.length > (showsColours ? STACK_COLOURS_ABOVE_COLUMNS : STACK_ABOVE_COLUMNS);
+  const hasFaults = columns.some(isDivergent);
+  const liveCount = columns.filter((column) => column.alive).length;
   return (
     <>
       {hasFaults ? <Differences columns={columns} /> : null}
@@ -240,10 +240,10 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
           {rows.map((row) => (
             <Row key={row.item.id} row={row} isStacked={isNarrow} comparison={comparison} />
           ))}
-          {hidden === 0 ? null : (
+          {hiddenCount === 0 ? null : (
             <tr>
               <td className="faint" colSpan={columns.length + 2}>
-                {describeHiddenRows(hidden, answering)}
+                {describeHiddenRows(hiddenCount, liveCount)}
               </td>
             </tr>
           )}
@@ -261,7 +261,7 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
           </tbody>
         )}
       </table>
-      <SearchLegend marks={marks} moves={table} answering={answering} asked={columns.length} />
+      <SearchLegend marks={marks} moves={table} answering={liveCount} asked={columns.length} />
       <p className="note pad-y-1">
         Ranked by {similarity}. A number under a rank is that replica’s own similarity. Choose an item to see its
         vector.

@@ -13,7 +13,7 @@ const TABS_PER_ROW = 5;
 /** More replicas than this are offered in a list. */
 export const MAX_TABS = 2 * TABS_PER_ROW;
 
-const DOWN: AnswerVerdict = { words: "down", tone: "down" };
+const DOWN_VERDICT: AnswerVerdict = { words: "down", tone: "down" };
 
 interface ReplicaTabsProps {
   readonly comparison: SearchComparison;
@@ -39,7 +39,7 @@ export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, on
   const tabs = answers.map(({ replicaId, alive, products }) => ({
     replicaId,
     name: shownName(replicaId),
-    verdict: hidesMarks ? undefined : alive ? (judge?.(replicaId) ?? judgeAnswer(products)) : DOWN,
+    verdict: hidesMarks ? undefined : alive ? (judge?.(replicaId) ?? judgeAnswer(products)) : DOWN_VERDICT,
   }));
   if (tabs.length > MAX_TABS) {
     const choices = tabs.map(({ name, verdict }) => ({

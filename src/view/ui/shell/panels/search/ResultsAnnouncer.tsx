@@ -13,10 +13,10 @@ const MAX_ANNOUNCED_ITEMS = 3;
 /** An announcement such as "Results for “warm jacket” at 5.000 s: r1 correct; r3 2 missing." */
 function formatAnnouncement(label: string, comparison: SearchComparison): string {
   const { columns, rows } = buildSearchTable(comparison);
-  const found = columns.map((column) => `${shownName(column.replicaId)} ${summarizeSearchFaults(column)}`);
-  const named = rows.slice(0, MAX_ANNOUNCED_ITEMS).map(({ item }) => item.payload.name);
-  const truth = named.length === 0 ? "" : ` The correct results start with ${named.join(", ")}.`;
-  return `Results for “${label}” at ${formatClock(comparison.at)}: ${found.join("; ")}.${truth}`;
+  const summaries = columns.map((column) => `${shownName(column.replicaId)} ${summarizeSearchFaults(column)}`);
+  const itemNames = rows.slice(0, MAX_ANNOUNCED_ITEMS).map(({ item }) => item.payload.name);
+  const truth = itemNames.length === 0 ? "" : ` The correct results start with ${itemNames.join(", ")}.`;
+  return `Results for “${label}” at ${formatClock(comparison.at)}: ${summaries.join("; ")}.${truth}`;
 }
 
 interface Announcement {
@@ -29,20 +29,20 @@ export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchCo
   const query = useView((state) => state.query);
   const isAnswered = useView((state) => state.answeredQuery.vector === state.query.vector);
   const branch = useView((state) => state.travelled.branch);
-  const [said, setSaid] = useState<Announcement>();
+  const [announcement, setAnnouncement] = useState<Announcement>();
   /** The last query announced. */
-  const told = useRef<SearchQuery>(undefined);
+  const lastAnnounced = useRef<SearchQuery>(undefined);
   // A panel that is opened again begins with the results that it last showed, until the next poll replaces them.
   const { frames } = useServices();
-  const [outdated] = useState(() => (comparison.at < (frames.latest?.virtualNow ?? 0) ? comparison : undefined));
+  const [staleComparison] = useState(() => (comparison.at < (frames.latest?.virtualNow ?? 0) ? comparison : undefined));
   useEffect(() => {
-    if (told.current === query || !isAnswered || comparison === outdated) return;
-    told.current = query;
-    setSaid({ query, branch, text: formatAnnouncement(query.label, comparison) });
-  }, [query, isAnswered, branch, comparison, outdated]);
+    if (lastAnnounced.current === query || !isAnswered || comparison === staleComparison) return;
+    lastAnnounced.current = query;
+    setAnnouncement({ query, branch, text: formatAnnouncement(query.label, comparison) });
+  }, [query, isAnswered, branch, comparison, staleComparison]);
   return (
     <p className="only-read" role="status">
-      {said?.query === query && said.branch === branch ? said.text : ""}
+      {announcement?.query === query && announcement.branch === branch ? announcement.text : ""}
     </p>
   );
 }

@@ -20,7 +20,7 @@ export function RoutingField() {
       label="Route searches to"
       value={routing}
       choices={ROUTINGS.map((value) => ({ value, label: ROUTING_LABELS[value] }))}
-      onChoose={(chosen) => void dispatchCommand(services, { kind: "setRouting", routing: chosen })}
+      onChoose={(choice) => void dispatchCommand(services, { kind: "setRouting", routing: choice })}
     />
   );
 }

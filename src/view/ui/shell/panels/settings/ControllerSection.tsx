@@ -72,8 +72,8 @@ interface PlacementFieldProps {
 
 function PlacementField({ original, options, onChange }: PlacementFieldProps) {
   const choices = listPlacements(original, []);
-  const choose = (chosen: string) => {
-    const placement = choices.find(({ value }) => value === chosen);
+  const choose = (choice: string) => {
+    const placement = choices.find(({ value }) => value === choice);
     if (placement !== undefined) onChange(moveController(options, placement.options));
   };
   return (
@@ -106,9 +106,9 @@ function ControllerForm({
 }) {
   const services = useServices();
   const form = useRef<HTMLFormElement>(null);
-  const unedited: Draft = { original: controller, options: controller, texts: {} };
-  const [draft, setDraft] = useState(unedited);
-  if (!deepEqual(draft.original, controller)) setDraft(unedited);
+  const initialDraft: Draft = { original: controller, options: controller, texts: {} };
+  const [draft, setDraft] = useState(initialDraft);
+  if (!deepEqual(draft.original, controller)) setDraft(initialDraft);
   const { options, texts, problem } = draft;
   const edit = (change: Partial<Draft>) => setDraft({ ...draft, ...change, problem: undefined });
   const parsed = parseControllerForm(options, texts, cluster);
@@ -124,7 +124,7 @@ function ControllerForm({
   return (
     <form ref={form} className="rows one-column" onSubmit={submit} noValidate>
       <p className="note">These options take effect when you apply them, which replays the run from the start.</p>
-      <PlacementField original={controller} options={options} onChange={(moved) => edit({ options: moved })} />
+      <PlacementField original={controller} options={options} onChange={(next) => edit({ options: next })} />
       {CONTROLLER_OPTIONS.map((option) => (
         <OptionField
           key={option}
@@ -138,9 +138,9 @@ function ControllerForm({
         label={UNCLEAN_FIELD.label}
         value={UNCLEAN_CHOICES.find(({ allows }) => allows === options.uncleanElection)?.value ?? "default"}
         choices={UNCLEAN_CHOICES}
-        onChoose={(chosen) =>
+        onChoose={(choice) =>
           edit({
-            options: { ...options, uncleanElection: UNCLEAN_CHOICES.find(({ value }) => value === chosen)?.allows },
+            options: { ...options, uncleanElection: UNCLEAN_CHOICES.find(({ value }) => value === choice)?.allows },
           })
         }
       />

@@ -36,11 +36,11 @@ function listUnmigratedGroups(
 }
 
 function describeMigrationProgress({ second, left }: EmbeddingFrame): string {
-  const who = formatList(second.map(nameOf));
+  const names = formatList(second.map(nameOf));
   const verb = second.length === 1 ? "uses" : "use";
-  const waiting = plural(left, "item still has", "items still have");
-  const rest = left === 0 ? "All items have been re-embedded." : `${waiting} to be re-embedded.`;
-  return `${who} ${verb} the second embedding model. ${rest}`;
+  const remainingText = plural(left, "item still has", "items still have");
+  const rest = left === 0 ? "All items have been re-embedded." : `${remainingText} to be re-embedded.`;
+  return `${names} ${verb} the second embedding model. ${rest}`;
 }
 
 function summarizeModel(workload: RunConfig["workload"], migration: EmbeddingFrame | undefined): string {
@@ -53,14 +53,14 @@ function summarizeModel(workload: RunConfig["workload"], migration: EmbeddingFra
 }
 
 function explainMigration({ dataset, embedding }: RunConfig["workload"]): string {
-  const meanwhile = "Until every item is re-embedded, searches that mix the two models return poor results.";
+  const warning = "Until every item is re-embedded, searches that mix the two models return poor results.";
   if (dataset === "products" && embedding === "letters") {
-    return `This shop matches text by spelling. A semantic model finds more of what people are looking for. ${meanwhile}`;
+    return `This shop matches text by spelling. A semantic model finds more of what people are looking for. ${warning}`;
   }
   const embedder = findTextEmbedder(dataset);
   if (embedder !== undefined)
-    return `Your texts are embedded with ${EMBEDDERS[embedder].label}. You can migrate to a simulated second model, which only rearranges each embedding's numbers. ${meanwhile}`;
-  return `A second model gives the same text a different embedding. ${meanwhile}`;
+    return `Your texts are embedded with ${EMBEDDERS[embedder].label}. You can migrate to a simulated second model, which only rearranges each embedding's numbers. ${warning}`;
+  return `A second model gives the same text a different embedding. ${warning}`;
 }
 
 /**
@@ -84,17 +84,18 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
   const embedding = useView((state) => state.embedding);
   const clients = useView((state) => state.clients);
   const items = useView((state) => Math.max(0, ...state.replicas.map(({ vectorCount }) => vectorCount)));
-  const unsupported = useUnsupportedReason("reembedding");
-  if (unsupported !== undefined)
+  const unsupportedReason = useUnsupportedReason("reembedding");
+  if (unsupportedReason !== undefined)
     return (
       <SettingsSection title="Embedding model" summary={summarizeModel(config.workload, embedding)}>
-        <p className="note">{unsupported}</p>
+        <p className="note">{unsupportedReason}</p>
       </SettingsSection>
     );
   const homes = new Map(clients.map(({ clientId, home }) => [clientId, home]));
   const perSecond = Math.min(1_000, Math.max(1, Math.round(items / REEMBED_SECONDS)));
-  const { dataset, embedding: beganWith } = config.workload;
-  if (dataset === "products" && beganWith === "meaning" && embedding === undefined) return <RestartWithLetterModel />;
+  const { dataset, embedding: initialEmbedding } = config.workload;
+  if (dataset === "products" && initialEmbedding === "meaning" && embedding === undefined)
+    return <RestartWithLetterModel />;
   const change = (group: Group) =>
     void dispatchCommand(services, { kind: "reembed", clients: group.clients, perSecond });
   return (

@@ -99,23 +99,23 @@ function numberSetting(name: "antiEntropyInterval" | "tombstoneGrace", label: st
   };
 }
 
-const INTERVAL = numberSetting("antiEntropyInterval", "Compare every");
-const GRACE = numberSetting("tombstoneGrace", "Tombstone lifetime");
+const INTERVAL_SETTING = numberSetting("antiEntropyInterval", "Compare every");
+const GRACE_SETTING = numberSetting("tombstoneGrace", "Tombstone lifetime");
 const REPAIR_DELAY: NumberSetting = {
   label: "Skip writes newer than",
   ...inSeconds(LIMITS.delay),
   read: ({ cluster }) => toSeconds(leaderlessConfigOf(cluster).repairDelay ?? ZERO),
   change: ({ cluster }, value) => {
-    const { repairDelay: _, ...others } = leaderlessConfigOf(cluster);
+    const { repairDelay: _, ...otherSettings } = leaderlessConfigOf(cluster);
     const repairDelay = seconds(value);
-    return { kind: "setLeaderless", settings: { ...others, ...(repairDelay > 0 && { repairDelay }) } };
+    return { kind: "setLeaderless", settings: { ...otherSettings, ...(repairDelay > 0 && { repairDelay }) } };
   },
 };
 
 /** True when quorums within a region are possible: every replica has a region, and each region has at least two. */
 function hasRegionQuorums({ regions, replicaCount }: ClusterConfig): boolean {
-  const placed = regions.reduce((sum, { replicas }) => sum + replicas.length, 0);
-  return regions.length > 1 && placed === replicaCount && regions.every(({ replicas }) => replicas.length >= 2);
+  const placedCount = regions.reduce((sum, { replicas }) => sum + replicas.length, 0);
+  return regions.length > 1 && placedCount === replicaCount && regions.every(({ replicas }) => replicas.length >= 2);
 }
 
 export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
@@ -123,7 +123,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
   const openView = useView((state) => state.openView);
   const { cluster } = config;
   const settings = leaderlessConfigOf(cluster);
-  const set = (part: Partial<LeaderlessConfig>) =>
+  const update = (part: Partial<LeaderlessConfig>) =>
     void changeConfig(services, ({ cluster: newest }) => ({
       kind: "setLeaderless",
       settings: { ...leaderlessConfigOf(newest), ...part },
@@ -135,7 +135,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         label="Conflict rule"
         value={settings.conflictRule}
         choices={rules.map((value) => ({ value, label: CONFLICT_RULE_TEXT[value] }))}
-        onChoose={(conflictRule) => set({ conflictRule })}
+        onChoose={(conflictRule) => update({ conflictRule })}
       />
       <p className="note">{RULE_COSTS[settings.conflictRule]}</p>
       <FeatureFields feature="conflictView">
@@ -146,22 +146,28 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         row
         value={settings.readRepair}
         choices={repairs}
-        onChoose={(readRepair) => set({ readRepair })}
+        onChoose={(readRepair) => update({ readRepair })}
       />
       <p className="note">{repairs.find(({ value }) => value === settings.readRepair)?.note}</p>
       {SWITCHES.map(({ name, label, note }) => (
-        <SwitchField key={name} label={label} note={note} on={settings[name]} onChange={(on) => set({ [name]: on })} />
+        <SwitchField
+          key={name}
+          label={label}
+          note={note}
+          on={settings[name]}
+          onChange={(isOn) => update({ [name]: isOn })}
+        />
       ))}
-      {settings.antiEntropy ? <NumberSettingField setting={INTERVAL} config={config} /> : null}
+      {settings.antiEntropy ? <NumberSettingField setting={INTERVAL_SETTING} config={config} /> : null}
       {settings.antiEntropy ? <NumberSettingField setting={REPAIR_DELAY} config={config} /> : null}
-      <NumberSettingField setting={GRACE} config={config} />
+      <NumberSettingField setting={GRACE_SETTING} config={config} />
       <p className="note">A replica that is offline for longer than this can resurrect a deleted item.</p>
       {hasRegionQuorums(cluster) || isRegional ? (
         <SwitchField
           label="Local quorums"
           note="W and R count only replicas in the same region. A read in another region may miss the write."
           on={isRegional}
-          onChange={(on) => set({ quorumOf: on ? "region" : "all" })}
+          onChange={(isOn) => update({ quorumOf: isOn ? "region" : "all" })}
         />
       ) : null}
       <DatabasesButton />

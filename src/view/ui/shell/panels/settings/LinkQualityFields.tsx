@@ -43,11 +43,11 @@ interface LatencyProps extends QualityProps {
 /** Returns a function that changes the quality of a link or of the network. Problems appear in a notice. */
 function useChangeQuality(scope: QualityScope) {
   const services = useServices();
-  const say = (problem: string | undefined) => {
+  const notifyProblem = (problem: string | undefined) => {
     if (problem !== undefined) services.store.getState().notify(problem);
   };
   return (change: (quality: LinkQuality) => LinkQuality) =>
-    void queueConfigChange(services, (newest) => scope.command(change(scope.read(newest)))).then(say);
+    void queueConfigChange(services, (newest) => scope.command(change(scope.read(newest)))).then(notifyProblem);
 }
 
 function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
@@ -83,14 +83,14 @@ interface SamplesProps {
 
 /** The field for measured latencies. It applies on blur, because a half-typed number would also be valid. */
 function SamplesField({ model, onValues }: SamplesProps) {
-  const shown = formatSamples(model.values);
-  const [text, setText] = useState(shown);
+  const samplesText = formatSamples(model.values);
+  const [text, setText] = useState(samplesText);
   const [problem, setProblem] = useState<string>();
-  useEffect(() => setText(shown), [shown]);
+  useEffect(() => setText(samplesText), [samplesText]);
   const apply = () => {
     const parsed = parseSamples(text);
     setProblem(parsed.ok ? undefined : parsed.message);
-    if (parsed.ok && formatSamples(parsed.values) !== shown) onValues({ kind: "samples", values: parsed.values });
+    if (parsed.ok && formatSamples(parsed.values) !== samplesText) onValues({ kind: "samples", values: parsed.values });
   };
   return (
     <Field label="Values in ms, all equally likely" problem={problem} isSetting>
@@ -118,16 +118,16 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
   const setParts = (next: typeof parts) => change((quality) => lens.put(quality, { kind: "mixture", parts: next }));
   return (
     <>
-      {parts.map((part, at) => (
-        <fieldset key={`${at} ${part.model.kind}`} className="frame rows pad-y-2 pad-x-3">
+      {parts.map((part, index) => (
+        <fieldset key={`${index} ${part.model.kind}`} className="frame rows pad-y-2 pad-x-3">
           <legend className="small strong">
-            Component {at + 1} of {parts.length}
+            Component {index + 1} of {parts.length}
           </legend>
-          <NumberSettingField setting={weightSetting(scope, lens, at)} config={config} />
-          <LatencyFields scope={scope} config={config} lens={mixturePartLens(lens, at)} isPart />
+          <NumberSettingField setting={weightSetting(scope, lens, index)} config={config} />
+          <LatencyFields scope={scope} config={config} lens={mixturePartLens(lens, index)} isPart />
           {parts.length > 1 ? (
-            <Button onClick={() => setParts(parts.filter((_, place) => place !== at))}>
-              Remove component {at + 1}
+            <Button onClick={() => setParts(parts.filter((_, position) => position !== index))}>
+              Remove component {index + 1}
             </Button>
           ) : null}
         </fieldset>
@@ -145,14 +145,14 @@ const classes = [
 function LatencyByClass({ scope, config }: QualityProps) {
   const change = useChangeQuality(scope);
   const quality = scope.read(config);
-  const differs = quality.latencyByClass !== undefined;
-  const set = (on: boolean) =>
+  const variesByClass = quality.latencyByClass !== undefined;
+  const setByClass = (isOn: boolean) =>
     change(({ latencyByClass: _, ...rest }) =>
-      on ? { ...rest, latencyByClass: { request: rest.latency, reply: rest.latency } } : rest,
+      isOn ? { ...rest, latencyByClass: { request: rest.latency, reply: rest.latency } } : rest,
     );
   return (
     <>
-      {differs ? (
+      {variesByClass ? (
         classes.map(({ of, name }) => (
           <fieldset key={of} className="frame rows pad-y-2 pad-x-3">
             <legend className="small strong">{name}</legend>
@@ -162,7 +162,7 @@ function LatencyByClass({ scope, config }: QualityProps) {
       ) : (
         <LatencyFields scope={scope} config={config} lens={DEFAULT_LATENCY_LENS} />
       )}
-      <SwitchField label="Separate settings for replies" on={differs} onChange={set} />
+      <SwitchField label="Separate settings for replies" on={variesByClass} onChange={setByClass} />
     </>
   );
 }

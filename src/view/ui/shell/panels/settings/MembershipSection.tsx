@@ -54,7 +54,7 @@ const RULES: RuleNotes = [
 function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
   const { membershipChange = "single", changeCounts = "written", rules } = cluster;
-  const set = (
+  const update = (
     changed: { readonly membershipChange: MembershipChange } | { readonly changeCounts: ConfigTakesEffect },
   ) =>
     void changeConfig(services, ({ cluster: newest }) => ({
@@ -70,7 +70,7 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
         row
         value={membershipChange}
         choices={CHANGE_METHODS}
-        onChoose={(way) => set({ membershipChange: way })}
+        onChoose={(method) => update({ membershipChange: method })}
       />
       <p className="note">{CHANGE_METHODS.find(({ value }) => value === membershipChange)?.note}</p>
       <SelectField
@@ -78,7 +78,7 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
         row
         value={changeCounts}
         choices={TAKES_EFFECT_CHOICES}
-        onChoose={(when) => set({ changeCounts: when })}
+        onChoose={(takesEffect) => update({ changeCounts: takesEffect })}
       />
       <p className="note">{TAKES_EFFECT_CHOICES.find(({ value }) => value === changeCounts)?.note}</p>
       <RuleSwitches notes={RULES} rules={rules} />
@@ -91,7 +91,7 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
   const services = useServices();
   const removedWhileDown = useView(
     useShallow(({ replicas }) =>
-      replicas.flatMap((one) => (one.membership === "removed" && !one.alive ? [one.replicaId] : [])),
+      replicas.flatMap((replica) => (replica.membership === "removed" && !replica.alive ? [replica.replicaId] : [])),
     ),
   );
   const hasRules = useView(

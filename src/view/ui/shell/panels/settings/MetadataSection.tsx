@@ -25,8 +25,8 @@ const FIELDS = [
 ] as const;
 
 function withTime(options: MetadataConfig, name: (typeof FIELDS)[number]["name"], value: number): MetadataConfig {
-  const { excludeAfter, ...others } = { ...options, [name]: seconds(value) };
-  return excludeAfter ? { ...others, excludeAfter } : others;
+  const { excludeAfter, ...otherOptions } = { ...options, [name]: seconds(value) };
+  return excludeAfter ? { ...otherOptions, excludeAfter } : otherOptions;
 }
 
 function describeVoters(voters: number | undefined): string {
@@ -51,7 +51,7 @@ function MetadataForm({ applied }: { readonly applied: MetadataConfig | undefine
         label="Writes need metadata"
         note={`${describeVoters(options?.voters)} A replica that cannot reach that leader refuses writes.`}
         on={options !== undefined}
-        onChange={(on) => setDraft({ original, options: on ? (applied ?? DEFAULT_METADATA) : undefined })}
+        onChange={(isOn) => setDraft({ original, options: isOn ? (applied ?? DEFAULT_METADATA) : undefined })}
       />
       {options &&
         FIELDS.map(({ name, label, note }) => (

@@ -34,9 +34,9 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
         label="Retry budget"
         note="Each client has up to ten tokens. A timeout costs one, answers earn them back, and retries stop at five."
         on={retryBudget !== undefined}
-        onChange={(on) =>
+        onChange={(isOn) =>
           void changeConfig(services, (newest) =>
-            changeRetries(newest, { retryBudget: on ? INITIAL_RETRY_BUDGET : undefined }),
+            changeRetries(newest, { retryBudget: isOn ? INITIAL_RETRY_BUDGET : undefined }),
           )
         }
       />
@@ -50,7 +50,7 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
           { value: "roundRobin", label: "Round robin" },
           { value: "random", label: "Random replica" },
         ]}
-        onChoose={(chosen) => void dispatchCommand(services, { kind: "setLoadBalancing", loadBalancing: chosen })}
+        onChoose={(choice) => void dispatchCommand(services, { kind: "setLoadBalancing", loadBalancing: choice })}
       />
     </>
   );

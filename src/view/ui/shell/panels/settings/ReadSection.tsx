@@ -42,10 +42,10 @@ export function ReadSection({ config, startsOpen }: { readonly config: RunConfig
         row
         value={readPolicy}
         choices={policies.map((value) => ({ value, label: READ_POLICY_LABELS[value] }))}
-        onChoose={(chosen) =>
+        onChoose={(choice) =>
           void changeConfig(services, ({ cluster: { stalenessBound } }) => ({
             kind: "setPolicy",
-            readPolicy: chosen,
+            readPolicy: choice,
             stalenessBound,
           }))
         }

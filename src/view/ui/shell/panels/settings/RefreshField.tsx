@@ -23,8 +23,11 @@ export function RefreshField({ config }: { readonly config: RunConfig }) {
         label="Refresh interval"
         row
         value={String(refreshInterval)}
-        choices={intervals.map((one) => ({ value: String(one), label: one === 0 ? "None" : formatDuration(one) }))}
-        onChoose={(chosen) => void replayWithInterval(services, micros(Number(chosen)))}
+        choices={intervals.map((interval) => ({
+          value: String(interval),
+          label: interval === 0 ? "None" : formatDuration(interval),
+        }))}
+        onChoose={(choice) => void replayWithInterval(services, micros(Number(choice)))}
       />
       <p className="note">
         {refreshInterval === 0

@@ -16,19 +16,19 @@ interface PlaceProps {
   readonly replicas: readonly ReplicaId[];
 }
 
-function Place({ name, replicas }: PlaceProps) {
+function RegionSummary({ name, replicas }: PlaceProps) {
   const services = useServices();
   const members = useView((state) => state.replicas);
   const leader = members.find(({ alive, role }) => alive && role === "leader")?.replicaId;
   const next = replicas.find((id) => members.some(({ replicaId, alive }) => replicaId === id && alive));
-  const leads = leader !== undefined && replicas.includes(leader);
+  const hasLeader = leader !== undefined && replicas.includes(leader);
   return (
     <li className="row wrap apart">
       <span>
         {name}: {formatList(replicas.map(nameOf))}
-        {leads ? `. ${nameOf(leader)} leads.` : ""}
+        {hasLeader ? `. ${nameOf(leader)} leads.` : ""}
       </span>
-      {leader === undefined || leads || next === undefined ? null : (
+      {leader === undefined || hasLeader || next === undefined ? null : (
         <Button
           aria-label={`Make leader: ${name}`}
           onClick={() => dispatchCommand(services, { kind: "transfer", replicaId: next })}
@@ -49,7 +49,7 @@ export function RegionSection({ cluster: { regions } }: { readonly cluster: Clus
       ) : (
         <ul className="rows wide">
           {regions.map(({ name, replicas }) => (
-            <Place key={name} name={name} replicas={replicas} />
+            <RegionSummary key={name} name={name} replicas={replicas} />
           ))}
         </ul>
       )}

@@ -16,23 +16,23 @@ import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
 
-const OWN = "own";
+const IMPORTED_CHOICE = "own";
 
-const builtIn: readonly { readonly value: BuiltInDataset | typeof OWN; readonly label: string }[] = [
+const builtIn: readonly { readonly value: BuiltInDataset | typeof IMPORTED_CHOICE; readonly label: string }[] = [
   { value: "products", label: "Products" },
   { value: "colours", label: "Colours" },
 ];
 
 function DatasetField({ dataset }: { readonly dataset: DatasetName }) {
   const services = useServices();
-  const own = isImportedDataset(dataset) ? [{ value: OWN, label: dataset.file } as const] : [];
+  const importedChoices = isImportedDataset(dataset) ? [{ value: IMPORTED_CHOICE, label: dataset.file } as const] : [];
   return (
     <SelectField
       label="Dataset"
       row
-      value={isImportedDataset(dataset) ? OWN : dataset}
-      choices={[...builtIn, ...own]}
-      onChoose={(chosen) => chosen === OWN || void proposeNewRun(services, { dataset: chosen })}
+      value={isImportedDataset(dataset) ? IMPORTED_CHOICE : dataset}
+      choices={[...builtIn, ...importedChoices]}
+      onChoose={(choice) => choice === IMPORTED_CHOICE || void proposeNewRun(services, { dataset: choice })}
     />
   );
 }

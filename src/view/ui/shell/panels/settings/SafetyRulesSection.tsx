@@ -51,8 +51,8 @@ export function describeRule(
 /** Counts the rules in `notes` that were turned off, or else the optional ones that are on. */
 export function summarizeRuleChanges(notes: RuleNotes, rules: Rules): string | undefined {
   const changed = notes.filter(([rule]) => rules[rule] !== DEFAULT_RULES[rule]);
-  const off = changed.filter(([rule]) => !rules[rule]);
-  if (off.length > 0) return `${plural(off.length, "rule")} off`;
+  const disabledRules = changed.filter(([rule]) => !rules[rule]);
+  if (disabledRules.length > 0) return `${plural(disabledRules.length, "rule")} off`;
   return changed.length === 0 ? undefined : plural(changed.length, "extra rule");
 }
 
@@ -73,12 +73,12 @@ export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; read
 /** A new leader sends its no-op together with any older entries, which hides what the commit rule is for. */
 function SingleEntrySwitch({ cluster }: { readonly cluster: ClusterConfig }): ReactNode {
   const services = useServices();
-  const isOffered = useView((state) => !isPuzzleOpen(state));
+  const isAvailable = useView((state) => !isPuzzleOpen(state));
   const change = (isOn: boolean): Promise<void> =>
     isOn
       ? replayWithSetting(services, { entriesPerMessage: 1 }, "one entry per message")
       : replayWithSetting(services, { entriesPerMessage: undefined }, "batches of entries");
-  return isOffered ? (
+  return isAvailable ? (
     <SwitchField
       label="one entry per message"
       note="On: an old entry travels without the new leader’s no-op, as Figure 8 needs. Changing this replays the run."

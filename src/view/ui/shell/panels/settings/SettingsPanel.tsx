@@ -68,13 +68,16 @@ function TimingSection({ config }: { readonly config: RunConfig }) {
 }
 
 function LinkOverridesNote({ config }: { readonly config: RunConfig }) {
-  const own = config.network.overrides.map(({ quality }) => longestLatency(quality.latency));
-  if (own.length === 0) return null;
-  const [least, most] = [Math.min(...own), Math.max(...own)].map((most) => formatDuration(micros(most)));
-  const range = least === most ? least : `${least} to ${most}`;
+  const overrideLatencies = config.network.overrides.map(({ quality }) => longestLatency(quality.latency));
+  if (overrideLatencies.length === 0) return null;
+  const [minText, maxText] = [Math.min(...overrideLatencies), Math.max(...overrideLatencies)].map((latency) =>
+    formatDuration(micros(latency)),
+  );
+  const range = minText === maxText ? minText : `${minText} to ${maxText}`;
   return (
     <p className="note">
-      Some links differ: {plural(own.length, "direction has custom settings", "directions have custom settings")},
+      Some links differ:{" "}
+      {plural(overrideLatencies.length, "direction has custom settings", "directions have custom settings")},
       {`, with a one-way latency of at most ${range}.`} See “Link settings”.
     </p>
   );
@@ -96,8 +99,8 @@ export default function SettingsPanel() {
   const panel = useSettingFocus();
   if (config === undefined)
     return <p className="rows quiet starts pad-y-2">Settings appear once the run has started.</p>;
-  const Own = SECTIONS_BY_KIND[kindOfCluster(config.cluster)];
-  const reads = Own.Reads === undefined ? null : <Own.Reads config={config} startsOpen={isPuzzle} />;
+  const KindSection = SECTIONS_BY_KIND[kindOfCluster(config.cluster)];
+  const reads = KindSection.Reads === undefined ? null : <KindSection.Reads config={config} startsOpen={isPuzzle} />;
   return (
     <div ref={panel}>
       {isPuzzle ? reads : <RunSection config={config} />}
@@ -109,7 +112,7 @@ export default function SettingsPanel() {
       <LinkSection config={config} />
       {isPuzzle ? null : <ControllerSection config={config} />}
       {isPuzzle ? null : <MetadataSection config={config} />}
-      <Own.Replication config={config} />
+      <KindSection.Replication config={config} />
       {isPuzzle ? null : (
         <SettingsSection title="Workload" summary={summarizeWorkload(config.workload)}>
           <Numbers settings={RATE_SETTINGS} config={config} />

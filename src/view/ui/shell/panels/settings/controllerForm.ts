@@ -146,7 +146,7 @@ export function parseControllerForm(
       return { option, message: `${CONTROLLER_FIELDS[option].label} must be longer than the ping interval.` };
   }
   const option = (["maxLag", "dropFollowerAfter"] as const).find(
-    (one) => (controller[one] ?? NEVER) <= cluster.heartbeatInterval,
+    (field) => (controller[field] ?? NEVER) <= cluster.heartbeatInterval,
   );
   if (option === undefined) return controller;
   return {

@@ -43,19 +43,22 @@ export const INSERT_TIME_SETTING: NumberSetting = {
     searchIndex === undefined ? NO_INDEX : buildSetIndexCommand({ ...searchIndex, insertTime: millis(value) }),
 };
 
-export function indexedReplicas({ replicas }: SearchIndexConfig, present: readonly ReplicaId[]): readonly ReplicaId[] {
-  return replicas === "all" ? present : replicas;
+export function indexedReplicas(
+  { replicas }: SearchIndexConfig,
+  replicaIds: readonly ReplicaId[],
+): readonly ReplicaId[] {
+  return replicas === "all" ? replicaIds : replicas;
 }
 
 /** Turns the index on or off for one replica. Returns undefined if no replica would be left with it. */
 export function toggleIndexedReplica(
   index: SearchIndexConfig,
   id: ReplicaId,
-  present: readonly ReplicaId[],
+  replicaIds: readonly ReplicaId[],
 ): SearchIndexConfig | undefined {
-  const before = indexedReplicas(index, present);
-  const isChosen = before.includes(id);
-  const chosen = present.filter((other) => (other === id ? !isChosen : before.includes(other)));
-  if (chosen.length === 0) return undefined;
-  return { ...index, replicas: chosen.length === present.length ? "all" : chosen };
+  const indexedIds = indexedReplicas(index, replicaIds);
+  const isChosen = indexedIds.includes(id);
+  const nextIds = replicaIds.filter((replica) => (replica === id ? !isChosen : indexedIds.includes(replica)));
+  if (nextIds.length === 0) return undefined;
+  return { ...index, replicas: nextIds.length === replicaIds.length ? "all" : nextIds };
 }

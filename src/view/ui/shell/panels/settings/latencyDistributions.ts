@@ -65,14 +65,14 @@ export function summarizeLatencyModel(model: LatencyModel, minimum: Micros, extr
   const middle = Number.isFinite(mean)
     ? `Mean ${formatDuration(micros(mean))}`
     : "No finite mean (the tail is too heavy)";
-  const share = model.kind === "mixture" ? `; ${formatMixture(model.parts)}` : "";
+  const mixtureText = model.kind === "mixture" ? `; ${formatMixture(model.parts)}` : "";
   if (extra > 0)
-    return `${middle}, 99.9% within ${tail}${share}. This includes ${formatDuration(extra)} for the distance between the two ends, on top of the values above.`;
-  const cut =
+    return `${middle}, 99.9% within ${tail}${mixtureText}. This includes ${formatDuration(extra)} for the distance between the two ends, on top of the values above.`;
+  const minimumNote =
     shortestLatency(model) < minimum
       ? ` Shorter delays are rounded up to ${formatDuration(minimum)}.`
       : ` Never below ${formatDuration(shortestLatency(model))}, so the minimum of ${formatDuration(minimum)} has no effect.`;
-  return `${middle}, 99.9% within ${tail}${share}.${cut}`;
+  return `${middle}, 99.9% within ${tail}${mixtureText}.${minimumNote}`;
 }
 
 function formatMixture(parts: Extract<LatencyModel, { kind: "mixture" }>["parts"]): string {
@@ -91,14 +91,14 @@ type ParsedSamples =
 
 /** Reads measured latencies in milliseconds from a typed text, or returns a message for the field. */
 export function parseSamples(text: string): ParsedSamples {
-  const words = text.split(/[\s,;]+/).filter((word) => word !== "");
-  if (words.length === 0) return { ok: false, message: "Enter at least one value in milliseconds." };
-  if (words.length > MAX_SAMPLES) return { ok: false, message: `Enter at most ${MAX_SAMPLES} values.` };
+  const tokens = text.split(/[\s,;]+/).filter((token) => token !== "");
+  if (tokens.length === 0) return { ok: false, message: "Enter at least one value in milliseconds." };
+  if (tokens.length > MAX_SAMPLES) return { ok: false, message: `Enter at most ${MAX_SAMPLES} values.` };
   const values: Micros[] = [];
-  for (const word of words) {
-    const value = Number(word);
+  for (const token of tokens) {
+    const value = Number(token);
     if (!Number.isFinite(value) || value < 0 || value > 5_000) {
-      return { ok: false, message: `“${word.slice(0, 20)}” is not a number from 0 to 5,000 ms.` };
+      return { ok: false, message: `“${token.slice(0, 20)}” is not a number from 0 to 5,000 ms.` };
     }
     values.push(millis(value));
   }

@@ -48,30 +48,30 @@ export const DEFAULT_LATENCY_LENS: LatencyLens = {
 };
 
 /** Selects the distribution for requests or for replies. */
-export function messageClassLens(of: MessageClass): LatencyLens {
+export function messageClassLens(messageClass: MessageClass): LatencyLens {
   return {
-    get: ({ latency, latencyByClass }) => latencyByClass?.[of] ?? latency,
-    put: (quality, latency) => ({ ...quality, latencyByClass: { ...quality.latencyByClass, [of]: latency } }),
+    get: ({ latency, latencyByClass }) => latencyByClass?.[messageClass] ?? latency,
+    put: (quality, latency) => ({ ...quality, latencyByClass: { ...quality.latencyByClass, [messageClass]: latency } }),
   };
 }
 
 type MixturePart = Extract<LatencyModel, { kind: "mixture" }>["parts"][number];
 
-/** The part number `at` of a mixture; undefined if the distribution has changed, and has no such part. */
-function partOf(model: LatencyModel, at: number): MixturePart | undefined {
-  return model.kind === "mixture" ? model.parts[at] : undefined;
+/** The part number `partIndex` of a mixture; undefined if the distribution has changed, and has no such part. */
+function mixturePartAt(model: LatencyModel, partIndex: number): MixturePart | undefined {
+  return model.kind === "mixture" ? model.parts[partIndex] : undefined;
 }
 
-function withPart(model: LatencyModel, at: number, changed: Partial<MixturePart>): LatencyModel {
+function withPart(model: LatencyModel, partIndex: number, changed: Partial<MixturePart>): LatencyModel {
   if (model.kind !== "mixture") return model;
-  return { ...model, parts: model.parts.map((part, place) => (place === at ? { ...part, ...changed } : part)) };
+  return { ...model, parts: model.parts.map((part, index) => (index === partIndex ? { ...part, ...changed } : part)) };
 }
 
-/** Selects the component of a mixture at index `at`. */
-export function mixturePartLens(whole: LatencyLens, at: number): LatencyLens {
+/** Selects the component of a mixture at index `partIndex`. */
+export function mixturePartLens(mixtureLens: LatencyLens, partIndex: number): LatencyLens {
   return {
-    get: (quality) => partOf(whole.get(quality), at)?.model ?? whole.get(quality),
-    put: (quality, model) => whole.put(quality, withPart(whole.get(quality), at, { model })),
+    get: (quality) => mixturePartAt(mixtureLens.get(quality), partIndex)?.model ?? mixtureLens.get(quality),
+    put: (quality, model) => mixtureLens.put(quality, withPart(mixtureLens.get(quality), partIndex, { model })),
   };
 }
 
@@ -88,8 +88,8 @@ function toNumberSetting(scope: QualityScope, { of, put, ...field }: QualityFiel
   };
 }
 
-function percentOf(share: number): number {
-  return Number((share * 100).toFixed(4));
+function percentOf(fraction: number): number {
+  return Number((fraction * 100).toFixed(4));
 }
 
 function shareField(name: "loss" | "duplication" | "reordering", label: string): QualityField {
@@ -134,13 +134,13 @@ const LATENCY = inMillis(LIMITS.latency);
 function plainFields(model: LatencyModel): readonly ModelField[] {
   const low = shortestLatency(model);
   const spread = toMillis(longestLatency(model)) - toMillis(low);
-  const made = (from: number, jitter: number): LatencyModel =>
+  const createModel = (from: number, jitter: number): LatencyModel =>
     jitter === 0
       ? { kind: "constant", value: millis(from) }
       : { kind: "uniform", low: millis(from), high: millis(from + jitter) };
   return [
-    { label: "Latency", ...LATENCY, value: toMillis(low), change: (value) => made(value, spread) },
-    { label: "Jitter", ...LATENCY, value: spread, change: (value) => made(toMillis(low), value) },
+    { label: "Latency", ...LATENCY, value: toMillis(low), change: (value) => createModel(value, spread) },
+    { label: "Jitter", ...LATENCY, value: spread, change: (value) => createModel(toMillis(low), value) },
   ];
 }
 
@@ -175,26 +175,26 @@ function modelFields(model: LatencyModel): readonly ModelField[] {
 
 /** The settings of one distribution of latency, such as its mean. Mixtures and measured values have no such numbers. */
 export function latencySettings(scope: QualityScope, lens: LatencyLens, config: RunConfig): readonly NumberSetting[] {
-  return modelFields(lens.get(scope.read(config))).map(({ value: _, change: __, ...field }, at) =>
+  return modelFields(lens.get(scope.read(config))).map(({ value: _, change: __, ...field }, index) =>
     toNumberSetting(scope, {
       ...field,
-      of: (quality) => modelFields(lens.get(quality))[at]?.value ?? 0,
+      of: (quality) => modelFields(lens.get(quality))[index]?.value ?? 0,
       put: (quality, value) => {
         const model = lens.get(quality);
-        return lens.put(quality, modelFields(model)[at]?.change(value) ?? model);
+        return lens.put(quality, modelFields(model)[index]?.change(value) ?? model);
       },
     }),
   );
 }
 
-/** The setting for the weight of one distribution in a mixture. `at` is its index. */
-export function weightSetting(scope: QualityScope, whole: LatencyLens, at: number): NumberSetting {
+/** The setting for the weight of one distribution in a mixture. `partIndex` is its index. */
+export function weightSetting(scope: QualityScope, mixtureLens: LatencyLens, partIndex: number): NumberSetting {
   return toNumberSetting(scope, {
     label: "Weight",
     unit: "",
     min: 0.001,
     max: 1_000_000,
-    of: (quality) => partOf(whole.get(quality), at)?.weight ?? 0,
-    put: (quality, weight) => whole.put(quality, withPart(whole.get(quality), at, { weight })),
+    of: (quality) => mixturePartAt(mixtureLens.get(quality), partIndex)?.weight ?? 0,
+    put: (quality, weight) => mixtureLens.put(quality, withPart(mixtureLens.get(quality), partIndex, { weight })),
   });
 }

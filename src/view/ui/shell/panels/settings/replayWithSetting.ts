@@ -13,6 +13,6 @@ export function replayWithSetting(
     inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, ...change } } },
     name: `With ${setting}`,
     isReplay: true,
-    says: (kept) => `The same events were replayed with ${setting}. The earlier run is kept as “${kept}”.`,
+    says: (branchName) => `The same events were replayed with ${setting}. The earlier run is kept as “${branchName}”.`,
   }));
 }

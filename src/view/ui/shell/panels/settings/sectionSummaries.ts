@@ -8,11 +8,11 @@ import { formatDuration, formatDurationRange } from "../../../../store/format.ts
 
 export function summarizeNetwork({ quality, minimumLatency }: NetworkConfig): string {
   const { latency, latencyByClass, loss } = quality;
-  const means = [latencyByClass?.request, latencyByClass?.reply].map((model = latency) => {
+  const meanTexts = [latencyByClass?.request, latencyByClass?.reply].map((model = latency) => {
     const mean = Math.max(meanLatency(model), minimumLatency);
     return Number.isFinite(mean) ? formatDuration(micros(mean)) : "∞";
   });
-  const delay = [...new Set(means)].join(" / ");
+  const delay = [...new Set(meanTexts)].join(" / ");
   return loss === 0 ? `mean ${delay}` : `${delay}, ${formatPercent(loss)} loss`;
 }
 

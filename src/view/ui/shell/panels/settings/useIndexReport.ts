@@ -17,7 +17,9 @@ export function reportInterval(items: number): number {
 /** The newest report on the search index, requested again when the run has changed. */
 export function useIndexReport(): IndexReport | undefined {
   const services = useServices();
-  const interval = useView(({ replicas }) => reportInterval(Math.max(0, ...replicas.map((one) => one.vectorCount))));
+  const interval = useView(({ replicas }) =>
+    reportInterval(Math.max(0, ...replicas.map((replica) => replica.vectorCount))),
+  );
   const subject = useView(({ runId, sharded, config }) =>
     JSON.stringify([runId, sharded?.shown, config?.cluster.searchIndex]),
   );

@@ -58,9 +58,9 @@ export function attachFigureInput(
     if (element === undefined && message === undefined) return;
     event.preventDefault();
     element?.focus({ preventScroll: true });
-    const at = { x: event.clientX, y: event.clientY };
+    const point = { x: event.clientX, y: event.clientY };
     if (message !== undefined) onInspect(message);
-    else if (element !== undefined) onOpen({ selection: selectionOf(element), element, at });
+    else if (element !== undefined) onOpen({ selection: selectionOf(element), element, at: point });
   };
   const press = (event: KeyboardEvent) => {
     const element = figureOf(event);
@@ -75,7 +75,7 @@ export function attachFigureInput(
     if (element !== undefined) onFocus(selectionOf(element));
   };
   const focusOut = () => onFocus(undefined);
-  const over = (event: PointerEvent) => onHover(replicaOf(figureOf(event)));
+  const onPointerOver = (event: PointerEvent) => onHover(replicaOf(figureOf(event)));
   const leave = () => onHover(undefined);
   const move = (event: PointerEvent) => surface.toggleAttribute("data-on-message", messageOf(event) !== undefined);
 
@@ -84,7 +84,7 @@ export function attachFigureInput(
   surface.addEventListener("keydown", press, { signal });
   surface.addEventListener("focusin", focusIn, { signal });
   surface.addEventListener("focusout", focusOut, { signal });
-  surface.addEventListener("pointerover", over, { signal });
+  surface.addEventListener("pointerover", onPointerOver, { signal });
   surface.addEventListener("pointerleave", leave, { signal });
   surface.addEventListener("pointermove", move, { signal });
 }
@@ -129,8 +129,15 @@ function addressOf(text: string): Address {
 /** Moves the focus to another figure of the same kind. Returns false for a key without this effect. */
 function moveFocus(element: FigureElement, key: string): boolean {
   const siblings = [...(element.parentElement?.querySelectorAll<FigureElement>(":scope > [role=button]") ?? [])];
-  const at = siblings.indexOf(element);
-  const goal = { ArrowRight: at + 1, ArrowDown: at + 1, ArrowLeft: at - 1, ArrowUp: at - 1, Home: 0, End: -1 }[key];
+  const index = siblings.indexOf(element);
+  const goal = {
+    ArrowRight: index + 1,
+    ArrowDown: index + 1,
+    ArrowLeft: index - 1,
+    ArrowUp: index - 1,
+    Home: 0,
+    End: -1,
+  }[key];
   const next = goal === undefined ? undefined : siblings.at(goal % siblings.length);
   next?.focus({ preventScroll: true });
   return next !== undefined;

@@ -17,7 +17,7 @@ import {
 interface PartitionDragOptions {
   /** Called with the line after every movement, and with undefined when the gesture ends. */
   readonly onDraft: (draft: LineDraft | undefined) => void;
-  readonly onCut: (cut: DrawnPartition) => void;
+  readonly onCut: (partition: DrawnPartition) => void;
 }
 
 /** Shortest movement in CSS pixels that draws a line. A shorter one is a click. */
@@ -33,7 +33,7 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
     onDraft(undefined);
   };
   const behaviour = drag<HTMLElement, unknown>()
-    .filter(mayBegin)
+    .filter(canStartDrag)
     .clickDistance(MIN_DRAG_PX)
     .on("start", (event: StageDragEvent) => {
       start = pointerPosition(stage, event);
@@ -47,9 +47,9 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
       onDraft(draft);
     })
     .on("end", () => {
-      const cut = draft?.cut;
+      const partition = draft?.cut;
       end();
-      if (cut !== undefined) onCut(cut);
+      if (partition !== undefined) onCut(partition);
     });
   attachDrag(stage, stage.surface, behaviour);
   cancelOnEscape(stage, () => start !== undefined, end);
@@ -58,7 +58,7 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
 /**
  * Accepts the primary button or one finger, on the background or a link. On a scrollable page, touch scrolls instead.
  */
-function mayBegin(event: MouseEvent | TouchEvent): boolean {
+function canStartDrag(event: MouseEvent | TouchEvent): boolean {
   if (event.target instanceof Element && event.target.closest(WHOLE_FIGURES) !== null) return false;
   if ("touches" in event) return event.touches.length === 1 && !pageScrolls();
   return isPlainPress(event);

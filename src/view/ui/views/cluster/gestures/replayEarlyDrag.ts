@@ -7,12 +7,12 @@ export function replayEarlyDrag(surface: HTMLElement): void {
   if (drawn === undefined) return;
   delete root.dataset.drawn;
   const [fromX = 0, fromY = 0, toX = 0, toY = 0] = drawn.split(" ").map(Number);
-  const pressed = document.elementFromPoint(fromX, fromY);
+  const pressedElement = document.elementFromPoint(fromX, fromY);
   // Ignore a drag that started outside the stage.
-  if (pressed === null || !surface.contains(pressed)) return;
+  if (pressedElement === null || !surface.contains(pressedElement)) return;
   const send = (kind: string, target: EventTarget, clientX: number, clientY: number) =>
     target.dispatchEvent(new MouseEvent(kind, { bubbles: true, cancelable: true, view: window, clientX, clientY }));
-  send("mousedown", pressed, fromX, fromY);
+  send("mousedown", pressedElement, fromX, fromY);
   send("mousemove", window, toX, toY);
   if (drawn.endsWith("whole")) send("mouseup", window, toX, toY);
 }

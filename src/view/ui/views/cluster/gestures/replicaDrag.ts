@@ -28,15 +28,15 @@ interface ReplicaDragOptions {
   /** Called when the drag starts. Returns the replica's current distance, or undefined if it cannot be moved. */
   readonly onTake: (replicaId: ReplicaId) => Micros | undefined;
   /** Called after every movement, and with undefined when the gesture ends without a change. */
-  readonly onPull: (pull: ReplicaDrag | undefined) => void;
-  readonly onDrop: (pull: ReplicaDrag) => void;
+  readonly onPull: (drag: ReplicaDrag | undefined) => void;
+  readonly onDrop: (drag: ReplicaDrag) => void;
 }
 
 /** A shorter movement is a click. */
 const MIN_DRAG_PX = 10;
 
 /** Drag length per distance step: a fraction of the stage's shorter side, clamped to a range in stage units. */
-const STEP = { share: 0.06, least: 20, most: 48 };
+const DRAG_STEP = { share: 0.06, least: 20, most: 48 };
 
 /** Positions at the time of the press. */
 interface DragStart {
@@ -48,66 +48,70 @@ interface DragStart {
   readonly stepLength: number;
 }
 
-function startDrag({ replicas, size }: StageLayout, element: Element, pressed: Point): DragStart | undefined {
+function startDrag({ replicas, size }: StageLayout, element: Element, pointerStart: Point): DragStart | undefined {
   const from = replicas.find(({ replicaId }) => String(replicaId) === element.getAttribute("data-replica"));
-  const others = replicas.filter((other) => other !== from && other.own === undefined);
-  if (from === undefined || from.own !== undefined || others.length === 0) return undefined;
-  const stepLength = clampBetween(STEP.least, STEP.share * Math.min(size.width, size.height), STEP.most);
-  return { replicaId: from.replicaId, pressed, from, others: centroid(others), stepLength };
+  const otherReplicas = replicas.filter((otherReplica) => otherReplica !== from && otherReplica.own === undefined);
+  if (from === undefined || from.own !== undefined || otherReplicas.length === 0) return undefined;
+  const stepLength = clampBetween(DRAG_STEP.least, DRAG_STEP.share * Math.min(size.width, size.height), DRAG_STEP.most);
+  return { replicaId: from.replicaId, pressed: pointerStart, from, others: centroid(otherReplicas), stepLength };
 }
 
-/** Converts the pointer's position to a distance, given the replica's distance `before` the drag. */
+/** Converts the pointer's position to a distance, given the replica's distance `initialDistance` the drag. */
 function dragStateAt(
   { replicaId, pressed, from, others, stepLength }: DragStart,
-  before: Micros,
+  initialDistance: Micros,
   pointer: Point,
 ): ReplicaDrag {
-  const at = { x: from.x + pointer.x - pressed.x, y: from.y + pointer.y - pressed.y };
-  const first = distanceStep(before);
+  const point = { x: from.x + pointer.x - pressed.x, y: from.y + pointer.y - pressed.y };
+  const first = distanceStep(initialDistance);
   const steps = clampBetween(
     0,
-    first + (distance(others, at) - distance(others, from)) / stepLength,
+    first + (distance(others, point) - distance(others, from)) / stepLength,
     Math.max(first, LAST_DISTANCE_STEP),
   );
   const step = Math.round(steps);
   // A distance from a file may lie between the steps.
-  const wanted = step === first ? before : present(DISTANCE_STEPS[step], "a distance");
-  return { replicaId, distance: wanted, hand: { at, beyond: steps - step } };
+  const targetDistance = step === first ? initialDistance : present(DISTANCE_STEPS[step], "a distance");
+  return { replicaId, distance: targetDistance, hand: { at: point, beyond: steps - step } };
 }
 
 export function attachReplicaDrag(stage: DragStage, { onTake, onPull, onDrop }: ReplicaDragOptions): void {
-  let grip: DragStart | undefined;
-  let before: Micros | undefined;
-  let pull: ReplicaDrag | undefined;
+  let dragStart: DragStart | undefined;
+  let initialDistance: Micros | undefined;
+  let dragState: ReplicaDrag | undefined;
 
   const end = (dropped?: ReplicaDrag) => {
-    const [wasPulled, isChanged] = [pull !== undefined, dropped?.distance !== before];
-    [grip, before, pull] = [undefined, undefined, undefined];
+    const [wasDragged, isChanged] = [dragState !== undefined, dropped?.distance !== initialDistance];
+    [dragStart, initialDistance, dragState] = [undefined, undefined, undefined];
     if (dropped !== undefined && isChanged) onDrop({ ...dropped, hand: undefined });
-    else if (wasPulled) onPull(undefined);
+    else if (wasDragged) onPull(undefined);
   };
   const behaviour = drag<HTMLElement, unknown>()
-    .filter(mayBegin)
+    .filter(canStartDrag)
     .clickDistance(MIN_DRAG_PX)
     .on("start", (event: StageDragEvent) => {
       const [now, element] = [stage.layout(), pressedReplica(event.sourceEvent)];
-      grip = now && element && startDrag(now, element, pointerPosition(stage, event));
+      dragStart = now && element && startDrag(now, element, pointerPosition(stage, event));
     })
     .on("drag", (event: StageDragEvent) => {
-      if (grip === undefined) return;
+      if (dragStart === undefined) return;
       // A second finger zooms.
       if (event.sourceEvent.touches?.length > 1) return end();
       const pointer = pointerPosition(stage, event);
-      if (before === undefined && pixelsPerStageUnit(stage) * distance(grip.pressed, pointer) <= MIN_DRAG_PX) return;
-      before ??= onTake(grip.replicaId);
-      if (before === undefined) return end();
-      pull = dragStateAt(grip, before, pointer);
-      onPull(pull);
+      if (
+        initialDistance === undefined &&
+        pixelsPerStageUnit(stage) * distance(dragStart.pressed, pointer) <= MIN_DRAG_PX
+      )
+        return;
+      initialDistance ??= onTake(dragStart.replicaId);
+      if (initialDistance === undefined) return end();
+      dragState = dragStateAt(dragStart, initialDistance, pointer);
+      onPull(dragState);
     })
-    .on("end", (event: StageDragEvent) => end(event.sourceEvent.type === "touchcancel" ? undefined : pull));
+    .on("end", (event: StageDragEvent) => end(event.sourceEvent.type === "touchcancel" ? undefined : dragState));
   // Attach to the parent, because the partition drag already uses d3's listener names on the surface.
   attachDrag(stage, stage.plane, behaviour);
-  cancelOnEscape(stage, () => pull !== undefined, end);
+  cancelOnEscape(stage, () => dragState !== undefined, end);
 }
 
 function pressedReplica({ target }: Event): Element | undefined {
@@ -115,7 +119,7 @@ function pressedReplica({ target }: Event): Element | undefined {
 }
 
 /** True for a press that may begin to pull: with the main button on a replica, or with one finger on its disc. */
-function mayBegin(event: MouseEvent | TouchEvent): boolean {
+function canStartDrag(event: MouseEvent | TouchEvent): boolean {
   if (pressedReplica(event) === undefined) return false;
   if (!("touches" in event)) return isPlainPress(event);
   return event.touches.length === 1 && event.target instanceof Element && event.target.closest(".stage-card") === null;

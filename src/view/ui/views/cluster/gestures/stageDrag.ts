@@ -44,10 +44,10 @@ export function attachDrag(
   signal.addEventListener("abort", () => selection.on(".drag", null));
 }
 
-/** While `isUnderWay` returns true, Escape calls `cancel` and does not reach other handlers. */
-export function cancelOnEscape({ signal }: DragStage, isUnderWay: () => boolean, cancel: () => void): void {
+/** While `isDragging` returns true, Escape calls `cancel` and does not reach other handlers. */
+export function cancelOnEscape({ signal }: DragStage, isDragging: () => boolean, cancel: () => void): void {
   const onKey = (event: KeyboardEvent) => {
-    if (event.key !== "Escape" || !isUnderWay()) return;
+    if (event.key !== "Escape" || !isDragging()) return;
     event.stopPropagation();
     cancel();
   };

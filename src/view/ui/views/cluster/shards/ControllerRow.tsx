@@ -19,10 +19,12 @@ const MAX_COUNTDOWNS = 2;
 /** Shows the soonest timeout of each kind, and counts the other machines that have one. */
 function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
   const now = useView((state) => state.virtualNow);
-  const all = listShardCountdowns(sharded);
-  const soonest = all.filter((one) => all.find(({ kind }) => kind === one.kind) === one);
-  return soonest.slice(0, MAX_COUNTDOWNS).map((countdown) => {
-    const machines = new Set(all.filter(({ kind }) => kind === countdown.kind).map(({ machine }) => machine));
+  const countdowns = listShardCountdowns(sharded);
+  const nextPerKind = countdowns.filter(
+    (countdown) => countdowns.find(({ kind }) => kind === countdown.kind) === countdown,
+  );
+  return nextPerKind.slice(0, MAX_COUNTDOWNS).map((countdown) => {
+    const machines = new Set(countdowns.filter(({ kind }) => kind === countdown.kind).map(({ machine }) => machine));
     const { subject, time, share } = nameAsMachines(() =>
       describeCountdown({ ...countdown, replicaId: countdown.machine }, now),
     );
@@ -43,8 +45,8 @@ interface ControllerRowProps {
 
 /** The members on data machines have their marks in the column headers, so the row names only the leading one. */
 function Members({ group }: { readonly group: ControllerGroupView }) {
-  const listed = group.members.filter(({ address }) => !isReplica(address) || address === group.leader);
-  return listed.map((member) => (
+  const listedMembers = group.members.filter(({ address }) => !isReplica(address) || address === group.leader);
+  return listedMembers.map((member) => (
     <span key={member.address} className="unbroken">
       <MemberMark member={roleOfMember(group, member)} /> {labelMember(member.address, true)}{" "}
       {member.address === group.leader ? "leads it" : member.status === "up" ? "" : member.status}
@@ -54,7 +56,7 @@ function Members({ group }: { readonly group: ControllerGroupView }) {
 
 export function ControllerRow({ sharded, controller }: ControllerRowProps) {
   const { fault, declaredDown, group } = controller;
-  const vacancy = useView(({ virtualNow }) => describeVacancy(controller, virtualNow));
+  const noLeaderText = useView(({ virtualNow }) => describeVacancy(controller, virtualNow));
   const { store } = useServices();
   return (
     <div className="shards-controller row">
@@ -66,7 +68,7 @@ export function ControllerRow({ sharded, controller }: ControllerRowProps) {
         onChoose={undefined}
       >
         <b>controller</b>{" "}
-        <span className={fault === undefined ? "quiet" : "flagged"}>{vacancy ?? fault ?? "running"}</span>
+        <span className={fault === undefined ? "quiet" : "flagged"}>{noLeaderText ?? fault ?? "running"}</span>
       </HeaderMenuButton>
       <div className="row wrap">
         {group && <Members group={group} />}

@@ -37,7 +37,7 @@ interface GridFooterProps {
 
 function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "sharded" | "previewedChange">) {
   const services = useServices();
-  const suppose = actionById("suppose");
+  const previewAction = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
   const hasKey = useView((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
   const join = createWhatIfAction(previewedChange === "joins" ? undefined : { what: "joins" });
@@ -47,8 +47,8 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
   );
   return (
     <>
-      <Button aria-pressed={previewedChange === "dies"} onClick={() => void performAction(suppose, services)}>
-        What if one fails? {hasKey ? <kbd>{formatShortcut(suppose.key ?? "")}</kbd> : null}
+      <Button aria-pressed={previewedChange === "dies"} onClick={() => void performAction(previewAction, services)}>
+        What if one fails? {hasKey ? <kbd>{formatShortcut(previewAction.key ?? "")}</kbd> : null}
       </Button>
       {canAddMachine(sharded) ? (
         <Button aria-pressed={previewedChange === "joins"} onClick={() => join(services)}>
@@ -92,7 +92,9 @@ export function GridFooter({
   const hasButtons = useView((state) => !(state.isPresenting && selectLessonProgress(state) !== undefined));
   const size = messagesPerSquare(sharded);
   const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
-  const hasCandidate = sharded.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
+  const hasCandidate = sharded.shards.some(({ copies }) =>
+    copies.some((replica) => shapeOfRole(replica) === "candidate"),
+  );
   const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
   const group = findGroup(sharded.shards[0]);
   const roles = new Set(group?.members.map((member) => roleOfMember(group, member)));
@@ -117,10 +119,10 @@ export function GridFooter({
     <div ref={ref} className="shards-foot row wrap quiet pad-y-1" data-legend={hasLegend}>
       {hasButtons ? <WhatIfButtons sharded={sharded} previewedChange={previewedChange} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
-        {signs.map(([sign, words, isUsed]) =>
+        {signs.map(([symbol, text, isUsed]) =>
           hasLegend && isUsed ? (
-            <li key={sign} data-sign={sign}>
-              {words}
+            <li key={symbol} data-sign={symbol}>
+              {text}
             </li>
           ) : null,
         )}

@@ -13,10 +13,10 @@ interface HeaderMenuButtonProps extends ComponentProps<"button"> {
   readonly onChoose: (() => void) | undefined;
 }
 
-export function HeaderMenuButton({ name, entriesIn, onChoose, ...others }: HeaderMenuButtonProps) {
+export function HeaderMenuButton({ name, entriesIn, onChoose, ...buttonProps }: HeaderMenuButtonProps) {
   const button = useRef<HTMLButtonElement>(null);
-  const [opened, setOpened] = useState<"pointer" | "key">();
-  const sharded = useView((state) => opened && state.sharded);
+  const [openedBy, setOpenedBy] = useState<"pointer" | "key">();
+  const sharded = useView((state) => openedBy && state.sharded);
   const { current: element } = button;
   const hasMenu = onChoose === undefined;
   return (
@@ -25,10 +25,10 @@ export function HeaderMenuButton({ name, entriesIn, onChoose, ...others }: Heade
         ref={button}
         type="button"
         aria-haspopup={hasMenu ? "menu" : undefined}
-        aria-expanded={hasMenu ? opened !== undefined : undefined}
+        aria-expanded={hasMenu ? openedBy !== undefined : undefined}
         // A click triggered by the keyboard has `detail` 0.
-        onClick={onChoose ?? (({ detail }) => setOpened(detail === 0 ? "key" : "pointer"))}
-        {...others}
+        onClick={onChoose ?? (({ detail }) => setOpenedBy(detail === 0 ? "key" : "pointer"))}
+        {...buttonProps}
       />
       {sharded === undefined || element === null ? null : (
         <MenuEntryList
@@ -36,9 +36,9 @@ export function HeaderMenuButton({ name, entriesIn, onChoose, ...others }: Heade
           entries={entriesIn(sharded)}
           element={element}
           anchor={element}
-          isByKey={opened === "key"}
+          isByKey={openedBy === "key"}
           isOpen
-          onClose={() => setOpened(undefined)}
+          onClose={() => setOpenedBy(undefined)}
         />
       )}
     </>

@@ -7,8 +7,8 @@ const MAX_SQUARES = 40;
 
 /** The smallest power of ten at which the longest queue fits in `MAX_SQUARES`. */
 export function messagesPerSquare({ machines }: Pick<ShardedClusterFrame, "machines">): number {
-  const most = Math.max(1, ...machines.map(({ waiting }) => waiting));
-  return 10 ** Math.max(0, Math.ceil(Math.log10(most / MAX_SQUARES)));
+  const maxWaiting = Math.max(1, ...machines.map(({ waiting }) => waiting));
+  return 10 ** Math.max(0, Math.ceil(Math.log10(maxWaiting / MAX_SQUARES)));
 }
 
 /** From this length on, show the queue length instead of the utilisation. */
@@ -27,12 +27,12 @@ function Amount({ className, amount, word }: Readonly<Record<"className" | "amou
 /** Draws one square per `size` queued messages, above the queue length or utilisation. */
 export function MachineQueue({ machine, size }: { readonly machine: MachineSummary; readonly size: number }) {
   const { waiting, busy, isUp } = machine;
-  const squares = Array.from({ length: Math.ceil(waiting / size) }, (_, place) => place);
+  const squares = Array.from({ length: Math.ceil(waiting / size) }, (_, index) => index);
   return (
     <>
       <span className="shards-pile" aria-hidden="true">
-        {squares.map((place) => (
-          <span key={place} />
+        {squares.map((square) => (
+          <span key={square} />
         ))}
       </span>{" "}
       {waiting >= LONG_QUEUE_MESSAGES ? (
@@ -56,9 +56,9 @@ export function WriteThroughputBars({ asked, saved }: { readonly asked: number; 
   ] as const;
   return (
     <dl className="shards-bars shards-writes gap-4 rows">
-      {bars.map(([words, value]) => (
-        <div key={words}>
-          <dt>{words}</dt>
+      {bars.map(([text, value]) => (
+        <div key={text}>
+          <dt>{text}</dt>
           <dd className="row wrap bold large">
             <span style={{ width: `${(65 * value) / Math.max(asked, saved)}%` }} aria-hidden="true" />
             {formatCount(Math.round(value))}

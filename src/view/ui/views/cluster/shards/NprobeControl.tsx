@@ -20,24 +20,30 @@ interface CurveProps {
 /** Plots recall (y) against the fraction of the data scanned (x). */
 function RecallCurve({ probes, asked, onAsk }: CurveProps) {
   const { width, height, left, right, top, bottom } = CURVE;
-  const points = probes.map(({ read, recall }, at) => ({
-    count: at + 1,
+  const points = probes.map(({ read, recall }, index) => ({
+    count: index + 1,
     x: left + read * (width - left - right),
     y: top + (1 - recall) * (height - top - bottom),
   }));
-  const following = trackPointer(CURVE, ({ x }) => {
-    const [near] = points.toSorted((one, other) => Math.abs(one.x - x) - Math.abs(other.x - x));
-    if (near !== undefined && near.count !== asked) onAsk(near.count);
+  const pointerHandlers = trackPointer(CURVE, ({ x }) => {
+    const [nearest] = points.toSorted((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x));
+    if (nearest !== undefined && nearest.count !== asked) onAsk(nearest.count);
   });
   return (
-    <svg className="plot" style={{ fontSize: 11 }} viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...following}>
-      {[0, 0.5, 1].map((share) => {
-        const y = top + (1 - share) * (height - top - bottom);
+    <svg
+      className="plot"
+      style={{ fontSize: 11 }}
+      viewBox={`0 0 ${width} ${height}`}
+      aria-hidden="true"
+      {...pointerHandlers}
+    >
+      {[0, 0.5, 1].map((fraction) => {
+        const y = top + (1 - fraction) * (height - top - bottom);
         return (
-          <g key={share}>
+          <g key={fraction}>
             <line x1={left} x2={width - right} y1={y} y2={y} />
             <text x={left - 4} y={y + 4} textAnchor="end">
-              {share * 100}
+              {fraction * 100}
             </text>
           </g>
         );
@@ -61,31 +67,31 @@ export function NprobeControl() {
   const isOnMap = useView(({ view }) => view === "map");
   const probes = useMemo(() => probeResults(answers ?? []), [answers]);
   if (shards === undefined || shards.count === 1) return null;
-  const isNear = shards.by === "nearness";
-  const asked = shards.nprobe ?? shards.count;
-  const ask = (count: number) => {
+  const isBySimilarity = shards.by === "nearness";
+  const nprobe = shards.nprobe ?? shards.count;
+  const setNprobe = (count: number) => {
     void dispatchCommand(services, { kind: "setNprobe", nprobe: count === shards.count ? undefined : count });
   };
-  const offered = [1, 2, 3, Math.ceil(shards.count / 2), shards.count].filter((count) => count <= shards.count);
-  const counts = new Set(offered.sort((a, b) => a - b).map(String));
-  const probe = probes[asked - 1];
+  const choices = [1, 2, 3, Math.ceil(shards.count / 2), shards.count].filter((count) => count <= shards.count);
+  const counts = new Set(choices.sort((a, b) => a - b).map(String));
+  const probe = probes[nprobe - 1];
   return (
     <div className="rows starts pad-y-3">
-      {isNear ? (
+      {isBySimilarity ? (
         <>
           <div className="row gap-3">
             <span aria-hidden="true">Shards queried</span>
             <SegmentedControl
               label="Shards queried"
-              value={String(asked)}
+              value={String(nprobe)}
               choices={[...counts].map((value) => ({ value, label: value }))}
-              onChoose={(value) => ask(Number(value))}
+              onChoose={(value) => setNprobe(Number(value))}
             />
           </div>
           {probe === undefined ? null : (
             <>
-              <RecallCurve probes={probes} asked={asked} onAsk={ask} />
-              <p className="note">{describeProbeTradeoff(asked, probe)}</p>
+              <RecallCurve probes={probes} asked={nprobe} onAsk={setNprobe} />
+              <p className="note">{describeProbeTradeoff(nprobe, probe)}</p>
             </>
           )}
         </>
@@ -94,7 +100,7 @@ export function NprobeControl() {
         <LinkButton onPress={() => services.store.getState().openView("map")}>Show all products on a map</LinkButton>
       )}
       <LinkButton onPress={() => toggleShardingStrategy(services)}>
-        {isNear ? "Shard by hash again" : "Shard by similarity"}
+        {isBySimilarity ? "Shard by hash again" : "Shard by similarity"}
       </LinkButton>
     </div>
   );

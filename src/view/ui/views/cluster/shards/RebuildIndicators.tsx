@@ -6,14 +6,14 @@ import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Says how many replicas a shard has left, and when it will get a new one. */
 export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
-  const outlook = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
+  const repairLabel = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
   return (
     <span className="shards-state if-space warning">
       <span>
         <b className="block">
           {strength.together} of {strength.voters}
         </b>{" "}
-        {outlook}
+        {repairLabel}
       </span>
     </span>
   );

@@ -14,10 +14,10 @@ interface MovePathProps {
 export function MovePath({ move, machines }: MovePathProps) {
   const [from, to] = [machines.indexOf(move.from), machines.indexOf(move.to)];
   if (from < 0 || to < 0) return null;
-  const done = "done" in move ? move.done : 1;
-  const places = { "--from": Math.min(from, to), "--to": Math.max(from, to), "--at": from + (to - from) * done };
+  const progress = "done" in move ? move.done : 1;
+  const style = { "--from": Math.min(from, to), "--to": Math.max(from, to), "--at": from + (to - from) * progress };
   return (
-    <span className="shards-move" style={places as CSSProperties}>
+    <span className="shards-move" style={style as CSSProperties}>
       {"done" in move ? <span /> : null}
     </span>
   );
@@ -25,14 +25,14 @@ export function MovePath({ move, machines }: MovePathProps) {
 
 /** Marks the destination cell, with the progress unless the move is only a preview. */
 export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMove; readonly isPlanned: boolean }) {
-  const words = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
+  const text = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
   return (
     <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": move.done } as CSSProperties}>
       <span aria-hidden="true" />
       {isPlanned ? (
         <span className="only-read">a replica would move here</span>
       ) : (
-        <b className={words.includes(" for ") ? "shards-awaited warning" : "unbroken warning"}>{words}</b>
+        <b className={text.includes(" for ") ? "shards-awaited warning" : "unbroken warning"}>{text}</b>
       )}
     </span>
   );
@@ -56,12 +56,12 @@ export function MovesByPlacementChart({
   const { moved, copies } = plan;
   return (
     <dl className="shards-bars gap-4 rows">
-      {PLACEMENTS.map((way) => (
-        <div key={way} data-own={way === placement ? "" : undefined}>
-          <dt className={way === placement ? "strong ink" : "quiet"}>{PLACEMENT_TEXT[way]}</dt>
+      {PLACEMENTS.map((strategy) => (
+        <div key={strategy} data-own={strategy === placement ? "" : undefined}>
+          <dt className={strategy === placement ? "strong ink" : "quiet"}>{PLACEMENT_TEXT[strategy]}</dt>
           <dd className="row bold large">
-            <span style={{ width: `${(80 * moved[way]) / copies}%` }} aria-hidden="true" />
-            {Number(moved[way].toFixed(1))}
+            <span style={{ width: `${(80 * moved[strategy]) / copies}%` }} aria-hidden="true" />
+            {Number(moved[strategy].toFixed(1))}
           </dd>
         </div>
       ))}

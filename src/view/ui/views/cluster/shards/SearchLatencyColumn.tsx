@@ -16,11 +16,11 @@ import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Names the client or query, and the outcome. */
 export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer | undefined }) {
-  const own = useView((state) => state.search.sent);
-  const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  const sentSearch = useView((state) => state.search.sent);
+  const nprobeText = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   const count = useView(({ sharded }) => sharded?.config.count ?? 0);
   if (answer === undefined)
-    return <span className="quiet">{own === undefined ? "No search yet" : `Querying ${asked}…`}</span>;
+    return <span className="quiet">{sentSearch === undefined ? "No search yet" : `Querying ${nprobeText}…`}</span>;
   const tone = answer.outcome === "whole" && !omitsShards(answer) ? "quiet" : "warning strong";
   if (isShardPreview(answer))
     return (
@@ -29,14 +29,14 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
         <span className={tone}>{formatAnsweringShards(answer, count)}</span>
       </>
     );
-  const [first, mark, ...more] = describeShardResponses(answer).split(/([:,] )/);
+  const [first, mark, ...otherParts] = describeShardResponses(answer).split(/([:,] )/);
   // The rows already show which shards did not reply.
   const isPartial = mark === ", ";
-  const isOwn = own?.clientId === answer.client && own.at === answer.askedAt;
+  const isOwn = sentSearch?.clientId === answer.client && sentSearch.at === answer.askedAt;
   return (
     <>
       {isOwn ? (
-        <strong className="one-line block">“{own.label}”</strong>
+        <strong className="one-line block">“{sentSearch.label}”</strong>
       ) : (
         <strong className="shards-whose if-space">
           Search<span>{` by ${formatClientName(answer.client)}`}</span>
@@ -46,7 +46,9 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
         {first}
         {isPartial ? <span className="shards-wide"> replied</span> : null}
         <span className="only-read">{mark}</span>
-        {more.length === 0 ? null : <span className={isPartial ? "only-read" : "if-space"}>{more.join("")}</span>}
+        {otherParts.length === 0 ? null : (
+          <span className={isPartial ? "only-read" : "if-space"}>{otherParts.join("")}</span>
+        )}
       </span>
     </>
   );
@@ -62,14 +64,14 @@ export function ComparedSearchHeader({
 }) {
   if (answer === undefined) return <strong>{when}: ?</strong>;
   const { parts, askedAt, endedAt } = answer;
-  const heard = parts.filter(({ outcome }) => outcome === "answered").length;
+  const answeredCount = parts.filter(({ outcome }) => outcome === "answered").length;
   return (
     <>
       <strong className="block">
         {when}: <span className="unbroken">{formatDuration(between(askedAt, endedAt))}</span>
       </strong>{" "}
-      <span className={heard < parts.length ? "warning strong" : "quiet"}>
-        {heard} of {parts.length} <span className="shards-more">shards</span>
+      <span className={answeredCount < parts.length ? "warning strong" : "quiet"}>
+        {answeredCount} of {parts.length} <span className="shards-more">shards</span>
       </span>
     </>
   );
@@ -112,8 +114,9 @@ function SkippedShard({
   why,
 }: Pick<ShardLatencyBarProps, "shard" | "answer"> & { readonly why: "notAsked" | "omitted" }) {
   const isHidden = useView(hasOpenQuestion);
-  const lacked = answer.missing?.filter((one) => one.shard === shard && one.why === why) ?? [];
-  const missed = isHidden ? 0 : lacked.length;
+  const missedNeighbours =
+    answer.missing?.filter((neighbour) => neighbour.shard === shard && neighbour.why === why) ?? [];
+  const missedCount = isHidden ? 0 : missedNeighbours.length;
   return (
     <div className="row">
       {why === "omitted" ? (
@@ -121,7 +124,7 @@ function SkippedShard({
       ) : (
         <span className="grow">not queried</span>
       )}
-      <Dots count={missed} sign="◎" words="missed here" />
+      <Dots count={missedCount} sign="◎" words="missed here" />
     </div>
   );
 }
@@ -131,23 +134,23 @@ function SkippedShard({
  * shard.
  */
 export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedge }: ShardLatencyBarProps) {
-  const arrived = useView(({ sharded }) => sharded?.arrived);
-  const part = answer.parts.find((one) => one.shard === shard);
+  const arrivals = useView(({ sharded }) => sharded?.arrived);
+  const part = answer.parts.find((candidate) => candidate.shard === shard);
   if (part === undefined || part.outcome === "omitted")
     return <SkippedShard shard={shard} answer={answer} why={part ? "omitted" : "notAsked"} />;
   const { askedAt, endedAt } = answer;
-  const whole = Math.max(1, between(askedAt, endedAt));
-  const took = between(askedAt, part.endedAt);
+  const totalTime = Math.max(1, between(askedAt, endedAt));
+  const latency = between(askedAt, part.endedAt);
   const machines = part.asked.flatMap(({ copy, at }) => {
     const now = copies[slotOf(copy)]?.machine;
-    return now === undefined ? [] : machineName(machineAt(arrived ?? [], { shard, copy }, at, now));
+    return now === undefined ? [] : machineName(machineAt(arrivals ?? [], { shard, copy }, at, now));
   });
-  const [first, ...later] = new Set(machines);
+  const [first, ...laterMachines] = new Set(machines);
   const isSilent = part.outcome !== "answered";
-  const again = part.asked.length > 1 ? part.asked.at(-1)?.at : undefined;
-  const waited = isSilent ? took : again === undefined ? 0 : between(askedAt, again);
-  const found = answer.neighbours.filter((one) => one.shard === shard).length;
-  const dots = <Dots count={found} sign="●" words={found === 1 ? "result" : "results"} />;
+  const retriedAt = part.asked.length > 1 ? part.asked.at(-1)?.at : undefined;
+  const waitTime = isSilent ? latency : retriedAt === undefined ? 0 : between(askedAt, retriedAt);
+  const foundCount = answer.neighbours.filter((neighbour) => neighbour.shard === shard).length;
+  const dots = <Dots count={foundCount} sign="●" words={foundCount === 1 ? "result" : "results"} />;
   if (isShardPreview(answer))
     return (
       <div className="row">
@@ -158,34 +161,40 @@ export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedg
   return (
     <div className="row">
       <div className="grow narrow">
-        <span className="shards-track line gap-0" style={{ width: `${(100 * whole) / longest}%` }} aria-hidden="true">
-          <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
-          <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
+        <span
+          className="shards-track line gap-0"
+          style={{ width: `${(100 * totalTime) / longest}%` }}
+          aria-hidden="true"
+        >
+          <span style={{ width: `${(100 * waitTime) / totalTime}%` }} data-waited="" />
+          <span style={{ width: `${(100 * (latency - waitTime)) / totalTime}%` }} />
         </span>
         <span
           className={
-            isSilent || (highlightsHedge && waited > 0) ? "shards-took if-space warning strong" : "shards-took if-space"
+            isSilent || (highlightsHedge && waitTime > 0)
+              ? "shards-took if-space warning strong"
+              : "shards-took if-space"
           }
-          data-retried={later.length > 0}
+          data-retried={laterMachines.length > 0}
         >
           <span>
             {first}
-            {later.map((name) => (
+            {laterMachines.map((name) => (
               <Fragment key={name}>
                 , <span className="shards-more">then </span>
                 {name}
               </Fragment>
             ))}
-            <span className={later.length > 0 ? "shards-more" : undefined}>
+            <span className={laterMachines.length > 0 ? "shards-more" : undefined}>
               {first === undefined ? "" : ": "}
               {part.outcome === "answered"
-                ? formatDuration(took)
+                ? formatDuration(latency)
                 : part.outcome === "silent"
                   ? "no reply"
                   : "not queried"}
             </span>
           </span>
-          {found === 0 ? null : <span className="shards-wide" data-count={`, ${plural(found, "result")}`} />}
+          {foundCount === 0 ? null : <span className="shards-wide" data-count={`, ${plural(foundCount, "result")}`} />}
         </span>
       </div>
       {dots}

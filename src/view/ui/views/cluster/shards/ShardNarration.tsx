@@ -29,9 +29,9 @@ function selectSearchStory(state: ViewState): Story | undefined {
 export function ShardNarration() {
   const story = useEqualView((state) => selectSearchStory(state) ?? selectShardedStory(state));
   const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed && isShardOverview(state));
-  const isOfResult = useView((state) => state.resultStory !== undefined);
+  const showsResultStory = useView((state) => state.resultStory !== undefined);
   if (story === undefined) return null;
-  if (isOfResult) return <StoryLayout story={story} below={null} isOfSearch />;
+  if (showsResultStory) return <StoryLayout story={story} below={null} isOfSearch />;
   return <StoryLayout story={story} below={null} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
 }
 

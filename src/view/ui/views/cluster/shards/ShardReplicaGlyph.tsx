@@ -9,8 +9,8 @@ import type { TermHues } from "../../../drawing/figures/termHues.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 
 /** Sizes for a disc with a radius of 20 units. The style sheet sets the size of its field. */
-const SIZES = { ...computeGlyphSizes(0.5), detail: "plain" } as const;
-const SIDE = SIZES.reach / GLYPH_RADIUS_RATIO;
+const GLYPH_SIZES = { ...computeGlyphSizes(0.5), detail: "plain" } as const;
+const VIEW_BOX_SIDE = GLYPH_SIZES.reach / GLYPH_RADIUS_RATIO;
 
 interface ShardReplicaGlyphProps {
   readonly shard: number;
@@ -32,13 +32,13 @@ export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardRe
     const { current: element } = field;
     if (element === null) return undefined;
     const figure = createReplicaGlyph(element);
-    figure.resize(SIZES);
+    figure.resize(GLYPH_SIZES);
     const draw = ({ sharded, virtualNow }: Frame, isKeyFrame: boolean) => {
-      const copy = sharded?.shards[shard]?.copies[slot];
-      if (copy === undefined || !isKeyFrame) return;
-      const { alive, status } = copy;
+      const replica = sharded?.shards[shard]?.copies[slot];
+      if (replica === undefined || !isKeyFrame) return;
+      const { alive, status } = replica;
       const isPeer = status.role === "peer";
-      const shape = shapeOfRole(copy);
+      const shape = shapeOfRole(replica);
       const isWaiting = alive && !isPeer && shape !== "leader" && sharded?.shards[shard]?.controller === undefined;
       const name = String(isPeer ? status.vectorCount : status.currentTerm);
       figure.draw({
@@ -46,7 +46,7 @@ export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardRe
         term: status.currentTerm,
         hue: getHue(status.currentTerm),
         name,
-        countdown: isWaiting ? electionTimeoutRemaining(copy, virtualNow) : undefined,
+        countdown: isWaiting ? electionTimeoutRemaining(replica, virtualNow) : undefined,
       });
       if (isPeer) figure.element.dataset.hue = "settled";
     };
@@ -61,11 +61,11 @@ export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardRe
       className="shards-replica wide relative block"
       data-slides={slide === 0 ? undefined : ""}
       style={{ "--slide": slide } as CSSProperties}
-      viewBox={`${-SIDE / 2} ${-SIDE / 2} ${SIDE} ${SIDE}`}
+      viewBox={`${-VIEW_BOX_SIDE / 2} ${-VIEW_BOX_SIDE / 2} ${VIEW_BOX_SIDE} ${VIEW_BOX_SIDE}`}
       aria-hidden="true"
     >
       <g ref={field} />
-      {isAsked ? <path d={`M-10 ${SIZES.reach + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
+      {isAsked ? <path d={`M-10 ${GLYPH_SIZES.reach + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
     </svg>
   );
 }

@@ -45,10 +45,10 @@ interface ReplicationLineProps extends Pick<RowProps, "machines" | "moves" | "mo
 
 /** The line that joins a shard's replicas. Messages (`rowMessages.ts`) and moving replicas travel along it. */
 function ReplicationLine({ columns, hue, machines, moves, moved, growth }: ReplicationLineProps) {
-  const used = columns.filter((column) => column >= 0);
-  const ends = { "--first": Math.min(...used), "--last": Math.max(...used) } as CSSProperties;
+  const usedColumns = columns.filter((column) => column >= 0);
+  const style = { "--first": Math.min(...usedColumns), "--last": Math.max(...usedColumns) } as CSSProperties;
   return (
-    <span className="shards-route tall" data-hue={hue} style={ends} aria-hidden="true">
+    <span className="shards-route tall" data-hue={hue} style={style} aria-hidden="true">
       {moves.map((move) => (
         <MovePath key={move.copy} move={move} machines={machines} />
       ))}
@@ -96,15 +96,15 @@ function columnOf(machines: RowProps["machines"], machine: MachineId | undefined
 }
 
 /** Each replica's offset in columns to its previous machine, for the slide animation. */
-function useSlides(copies: ShardFrame["copies"], machines: RowProps["machines"]): readonly number[] {
-  const places = copies.map(({ machine }) => machine);
-  const [known, setKnown] = useState({ places, slides: places.map(() => 0) });
-  if (deepEqual(known.places, places)) return known.slides;
-  const slides = places.map((machine, slot) => {
-    const [from, to] = [columnOf(machines, known.places[slot] ?? machine), columnOf(machines, machine)];
+function useSlides(replicas: ShardFrame["copies"], machines: RowProps["machines"]): readonly number[] {
+  const hosts = replicas.map(({ machine }) => machine);
+  const [last, setLast] = useState({ places: hosts, slides: hosts.map(() => 0) });
+  if (deepEqual(last.places, hosts)) return last.slides;
+  const slides = hosts.map((machine, slot) => {
+    const [from, to] = [columnOf(machines, last.places[slot] ?? machine), columnOf(machines, machine)];
     return from < 0 || to < 0 ? 0 : from - to;
   });
-  setKnown({ places, slides });
+  setLast({ places: hosts, slides });
   return slides;
 }
 
@@ -155,14 +155,17 @@ export function ShardRow(row: RowProps) {
   const onClick = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest("button") === null) open();
   };
-  const part = answer?.parts.find((one) => one.shard === shard);
-  const asked = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
+  const part = answer?.parts.find((candidate) => candidate.shard === shard);
+  const queriedSlots = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
   const slides = useSlides(copies, machines);
   const columns = copies.map(({ machine }) => columnOf(machines, machine));
-  const growing = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
-  const done = growing && getRebuildProgress(frame, growing);
+  const activeRebuild = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
+  const progress = activeRebuild && getRebuildProgress(frame, activeRebuild);
   const from = leader && copies[slotOf(leader)]?.machine;
-  const growth = growing && from && from !== growing.to ? { from, to: growing.to, done: done ?? 0 } : undefined;
+  const growth =
+    activeRebuild && from && from !== activeRebuild.to
+      ? { from, to: activeRebuild.to, done: progress ?? 0 }
+      : undefined;
   return (
     // The whole row reacts to the pointer. For the keyboard there is a button in it.
     <tr
@@ -188,21 +191,25 @@ export function ShardRow(row: RowProps) {
       </th>
       {machines.map((id, column) => {
         const slot = columns.indexOf(column);
-        const copy = growing?.to === id ? undefined : copies[slot];
-        const idle = copy === undefined || copy.membership === "voter" ? trouble?.copies[slot] : "removed";
-        const isFresh = copy !== undefined && healing?.fresh.includes(replicaId(slot + 1)) === true;
-        const isKept = growing?.to === id || (copy === undefined && healing?.kept.includes(id) === true);
-        const isGoing = supposedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
-        const coming = moves.find(({ to }) => to === id);
-        const came = moved.findLast(({ to }) => to === id);
-        const caption = idle ?? (came && `from ${machineName(came.from)}`) ?? (isFresh ? "new" : undefined);
+        const replica = activeRebuild?.to === id ? undefined : copies[slot];
+        const problemLabel =
+          replica === undefined || replica.membership === "voter" ? trouble?.copies[slot] : "removed";
+        const isRebuilt = replica !== undefined && healing?.fresh.includes(replicaId(slot + 1)) === true;
+        const isReserved = activeRebuild?.to === id || (replica === undefined && healing?.kept.includes(id) === true);
+        const isLeaving = supposedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
+        const incomingMove = moves.find(({ to }) => to === id);
+        const completedMove = moved.findLast(({ to }) => to === id);
+        const caption =
+          problemLabel ??
+          (completedMove && `from ${machineName(completedMove.from)}`) ??
+          (isRebuilt ? "new" : undefined);
         const isInSync = slot < 0 ? undefined : frame.controller?.assignment.inSync.includes(replicaId(slot + 1));
-        const isLeft = slot < 0 && !isKept && coming === undefined && moved.some(({ from }) => from === id);
+        const isLeft = slot < 0 && !isReserved && incomingMove === undefined && moved.some(({ from }) => from === id);
         return (
           <td
             key={id}
-            data-supposed={isGoing ? "" : undefined}
-            data-idle={idle === undefined || isSurvivorLabel(idle) ? undefined : ""}
+            data-supposed={isLeaving ? "" : undefined}
+            data-idle={problemLabel === undefined || isSurvivorLabel(problemLabel) ? undefined : ""}
             data-in-sync={isInSync ? "" : undefined}
           >
             {column === 0 ? (
@@ -215,22 +222,22 @@ export function ShardRow(row: RowProps) {
                 hue={hueOfRow(row, hues)}
               />
             ) : null}
-            {coming === undefined ? null : <MoveDestination move={coming} isPlanned={isPlanned} />}
-            {isKept ? <RebuildProgress done={growing?.to === id ? done : undefined} /> : null}
+            {incomingMove === undefined ? null : <MoveDestination move={incomingMove} isPlanned={isPlanned} />}
+            {isReserved ? <RebuildProgress done={activeRebuild?.to === id ? progress : undefined} /> : null}
             {isLeft ? <span className="shards-left centre rows cover" /> : null}
-            {copy === undefined ? null : (
+            {replica === undefined ? null : (
               <>
                 <ShardReplicaGlyph
                   shard={shard}
                   slot={slot}
                   hues={hues}
-                  isAsked={marksQueried && asked.has(slot)}
+                  isAsked={marksQueried && queriedSlots.has(slot)}
                   slide={slides[slot] ?? 0}
                 />
                 <span className="only-read">
-                  {describeReplica(copy, leader !== undefined && slotOf(leader) === slot)}
+                  {describeReplica(replica, leader !== undefined && slotOf(leader) === slot)}
                   {isInSync === undefined ? "" : `, ${isInSync ? "in" : "outside"} the in-sync set`}
-                  {asked.has(slot) ? ", queried by this search" : ""}
+                  {queriedSlots.has(slot) ? ", queried by this search" : ""}
                   {caption === undefined ? "" : ", "}
                 </span>
                 {caption === undefined ? null : <span className="shards-caption flagged unbroken">{caption}</span>}

@@ -23,9 +23,9 @@ import "./scaling.css";
 const SHARD_COUNTS = [1, 3, 6, 12] as const;
 
 /** The machine counts to compare, starting at the replication factor. */
-function machinesFor(copies: number): readonly number[] {
-  const most = Math.max(9, copies + 3);
-  return Array.from({ length: most - copies + 1 }, (_, more) => copies + more);
+function listMachineCounts(replicaCount: number): readonly number[] {
+  const maxMachines = Math.max(9, replicaCount + 3);
+  return Array.from({ length: maxMachines - replicaCount + 1 }, (_, offset) => replicaCount + offset);
 }
 
 /** Chart size and margins, in SVG units. */
@@ -34,26 +34,29 @@ const CHART = { width: 600, height: 170, left: 44, right: 84, top: 10, bottom: 2
 type Measured = Readonly<Record<string, ClusterCapacity>>;
 
 /** The cache key for a cluster size. A single shard cannot use more machines than it has replicas. */
-function keyOf({ shards, machines }: ShardedClusterSize, copies: number): string {
-  return `${shards} ${shards === 1 ? copies : machines}`;
+function keyOf({ shards, machines }: ShardedClusterSize, replicaCount: number): string {
+  return `${shards} ${shards === 1 ? replicaCount : machines}`;
 }
 
 /**
  * Orders the sizes so that the chart fills in quickly: the selected size, then every other machine count, then the
  * rest.
  */
-function listSizesToMeasure(copies: number, first: ShardedClusterSize): readonly ShardedClusterSize[] {
-  const machines = machinesFor(copies);
-  const byHalves = [...machines.filter((_, at) => at % 2 === 0), ...machines.filter((_, at) => at % 2 === 1)];
-  const all = byHalves.flatMap((count) => SHARD_COUNTS.map((shards) => ({ shards, machines: count })));
+function listSizesToMeasure(replicaCount: number, first: ShardedClusterSize): readonly ShardedClusterSize[] {
+  const machines = listMachineCounts(replicaCount);
+  const interleaved = [
+    ...machines.filter((_, index) => index % 2 === 0),
+    ...machines.filter((_, index) => index % 2 === 1),
+  ];
+  const sizes = interleaved.flatMap((count) => SHARD_COUNTS.map((shards) => ({ shards, machines: count })));
   const isFirst = ({ shards, machines: count }: ShardedClusterSize) =>
     shards === first.shards && count === first.machines;
-  const others = all.filter((size) => !isFirst(size) && (size.shards > 1 || size.machines === copies));
-  return [first, ...others];
+  const otherSizes = sizes.filter((size) => !isFirst(size) && (size.shards > 1 || size.machines === replicaCount));
+  return [first, ...otherSizes];
 }
 
 function useMeasurements(
-  copies: number,
+  replicaCount: number,
   first: ShardedClusterSize,
 ): { readonly measured: Measured; readonly share: number } {
   const services = useServices();
@@ -62,37 +65,38 @@ function useMeasurements(
     const { config } = services.store.getState();
     if (config === undefined) return;
     const stop = new AbortController();
-    const sizes = listSizesToMeasure(copies, first);
-    const tell = (worth: ClusterCapacity) => setMeasured((known) => ({ ...known, [keyOf(worth, copies)]: worth }));
+    const sizes = listSizesToMeasure(replicaCount, first);
+    const record = (capacity: ClusterCapacity) =>
+      setMeasured((previous) => ({ ...previous, [keyOf(capacity, replicaCount)]: capacity }));
     void notifyOnError(services, async () => {
       try {
-        await services.measureStores(config, sizes, tell, stop.signal);
+        await services.measureStores(config, sizes, record, stop.signal);
       } catch (error) {
         if (!stop.signal.aborted) throw error;
       }
     });
     return () => stop.abort();
-  }, [services, copies, first]);
-  return { measured, share: Object.keys(measured).length / listSizesToMeasure(copies, first).length };
+  }, [services, replicaCount, first]);
+  return { measured, share: Object.keys(measured).length / listSizesToMeasure(replicaCount, first).length };
 }
 
 const LABEL_HEIGHT = 15;
 
 /** Moves the vertical positions of names apart, so that no names overlap. */
-function spreadLabels(places: readonly number[]): readonly number[] {
-  const moved = [...places];
-  let free = Number.NEGATIVE_INFINITY;
-  for (const [at, place] of [...places.entries()].sort((a, b) => a[1] - b[1])) {
-    moved[at] = Math.max(place, free);
-    free = (moved[at] ?? 0) + LABEL_HEIGHT;
+function spreadLabels(ys: readonly number[]): readonly number[] {
+  const spreadYs = [...ys];
+  let minY = Number.NEGATIVE_INFINITY;
+  for (const [index, y] of [...ys.entries()].sort((a, b) => a[1] - b[1])) {
+    spreadYs[index] = Math.max(y, minY);
+    minY = (spreadYs[index] ?? 0) + LABEL_HEIGHT;
   }
-  return moved;
+  return spreadYs;
 }
 
 interface ScalingChartProps {
   readonly name: string;
   readonly unit: string;
-  readonly read: (worth: ClusterCapacity) => number;
+  readonly read: (capacity: ClusterCapacity) => number;
   readonly copies: number;
   readonly measured: Measured;
   readonly shown: ShardedClusterSize;
@@ -103,41 +107,41 @@ interface ScalingChartProps {
 function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: ScalingChartProps) {
   const { width, height, left, right, top, bottom } = CHART;
   const highest = Math.max(1, ...Object.values(measured).map(read)) * 1.1;
-  const counts = machinesFor(copies);
-  const across = (machines: number) => left + ((machines - copies) / (counts.length - 1)) * (width - left - right);
-  const down = (value: number) => top + (1 - value / highest) * (height - top - bottom);
+  const counts = listMachineCounts(copies);
+  const xOf = (machines: number) => left + ((machines - copies) / (counts.length - 1)) * (width - left - right);
+  const yOf = (value: number) => top + (1 - value / highest) * (height - top - bottom);
   const lines = SHARD_COUNTS.map((shards) => ({
     shards,
     points: counts.flatMap((machines) => {
-      const worth = measured[keyOf({ shards, machines }, copies)];
-      return worth === undefined ? [] : [{ machines, x: across(machines), y: down(read(worth)) }];
+      const capacity = measured[keyOf({ shards, machines }, copies)];
+      return capacity === undefined ? [] : [{ machines, x: xOf(machines), y: yOf(read(capacity)) }];
     }),
   }));
-  const namesAt = spreadLabels(lines.map(({ points }) => (points.at(-1)?.y ?? height) + 4));
-  const following = trackPointer(CHART, ({ x, y }) => {
-    const near = lines
+  const labelYs = spreadLabels(lines.map(({ points }) => (points.at(-1)?.y ?? height) + 4));
+  const pointerHandlers = trackPointer(CHART, ({ x, y }) => {
+    const nearest = lines
       .flatMap(({ shards, points }) => points.map((point) => ({ shards, ...point })))
       .sort((a, b) => Math.hypot(a.x - x, a.y - y) - Math.hypot(b.x - x, b.y - y))[0];
-    if (near !== undefined) onShow({ shards: near.shards, machines: near.machines });
+    if (nearest !== undefined) onShow({ shards: nearest.shards, machines: nearest.machines });
   });
-  const present = measured[keyOf(shown, copies)];
+  const shownCapacity = measured[keyOf(shown, copies)];
   return (
     <figure>
       <figcaption className="small quiet">{name}</figcaption>
-      <svg className="plot" viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...following}>
-        {[0, 0.5, 1].map((share) => {
-          const value = (highest / 1.1) * share;
+      <svg className="plot" viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...pointerHandlers}>
+        {[0, 0.5, 1].map((fraction) => {
+          const value = (highest / 1.1) * fraction;
           return (
-            <g key={share}>
-              <line x1={left} x2={width - right} y1={down(value)} y2={down(value)} />
-              <text x={left - 6} y={down(value) + 4} textAnchor="end">
+            <g key={fraction}>
+              <line x1={left} x2={width - right} y1={yOf(value)} y2={yOf(value)} />
+              <text x={left - 6} y={yOf(value) + 4} textAnchor="end">
                 {Math.round(value)}
               </text>
             </g>
           );
         })}
         {counts.map((machines) => (
-          <text key={machines} x={across(machines)} y={height - 6} textAnchor="middle">
+          <text key={machines} x={xOf(machines)} y={height - 6} textAnchor="middle">
             {machines}
           </text>
         ))}
@@ -147,18 +151,18 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
             <g key={shards} className="scaling-line" data-shown={shards === shown.shards ? "" : undefined}>
               <polyline points={points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ")} />
               {last === undefined ? null : (
-                <text x={last.x + 8} y={namesAt[line]}>
+                <text x={last.x + 8} y={labelYs[line]}>
                   {plural(shards, "shard")}
                 </text>
               )}
             </g>
           );
         })}
-        {present === undefined ? null : (
-          <g className="scaling-shown" transform={`translate(${across(shown.machines)} ${down(read(present))})`}>
+        {shownCapacity === undefined ? null : (
+          <g className="scaling-shown" transform={`translate(${xOf(shown.machines)} ${yOf(read(shownCapacity))})`}>
             <circle r="6" />
             <text y="-12" textAnchor="middle">
-              {Math.round(read(present))} {unit}
+              {Math.round(read(shownCapacity))} {unit}
             </text>
           </g>
         )}
@@ -168,14 +172,14 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
 }
 
 export default function ShardScalingDialog() {
-  const copies = useView((state) => state.config?.cluster.replicaCount ?? 3);
+  const replicaCount = useView((state) => state.config?.cluster.replicaCount ?? 3);
   const message = useView(({ config }) => config?.cluster.processingCost) || WORK_COSTS.message;
   const scan = useView(({ config }) => config?.cluster.scanTime) || WORK_COSTS.scan;
-  const [first] = useState<ShardedClusterSize>({ shards: 6, machines: Math.max(copies, 6) });
-  const { measured, share } = useMeasurements(copies, first);
-  const [shown, setShown] = useState(first);
+  const [first] = useState<ShardedClusterSize>({ shards: 6, machines: Math.max(replicaCount, 6) });
+  const { measured, share } = useMeasurements(replicaCount, first);
+  const [shownSize, setShownSize] = useState(first);
   const openDialog = useView((state) => state.openDialog);
-  const common = { copies, measured, shown, onShow: setShown };
+  const common = { copies: replicaCount, measured, shown: shownSize, onShow: setShownSize };
   const costs = `A machine takes ${formatDuration(message)} to process a message, and ${formatDuration(scan)} to scan all the data.`;
   return (
     <DialogFrame
@@ -184,25 +188,25 @@ export default function ShardScalingDialog() {
       wide
     >
       <p className="scaling-summary large strong" role="status">
-        {describeShardingBenchmark(shown, measured[keyOf(shown, copies)])}
+        {describeShardingBenchmark(shownSize, measured[keyOf(shownSize, replicaCount)])}
       </p>
       <div className="row wrap gap-4">
         <SegmentedControl
           label="Shards"
-          value={String(shown.shards)}
+          value={String(shownSize.shards)}
           choices={SHARD_COUNTS.map((count) => ({ value: String(count), label: plural(count, "shard") }))}
-          onChoose={(value) => setShown({ ...shown, shards: Number(value) })}
+          onChoose={(value) => setShownSize({ ...shownSize, shards: Number(value) })}
         />
         <label className="row grow">
-          <span className="unbroken">{shown.machines} machines</span>
+          <span className="unbroken">{shownSize.machines} machines</span>
           <input
             type="range"
             className="grow"
             aria-label="Machines"
-            min={copies}
-            max={machinesFor(copies).at(-1)}
-            value={shown.machines}
-            onChange={(event) => setShown({ ...shown, machines: Number(event.target.value) })}
+            min={replicaCount}
+            max={listMachineCounts(replicaCount).at(-1)}
+            value={shownSize.machines}
+            onChange={(event) => setShownSize({ ...shownSize, machines: Number(event.target.value) })}
           />
         </label>
       </div>
@@ -210,15 +214,15 @@ export default function ShardScalingDialog() {
         {...common}
         name="Writes per second, by number of machines"
         unit="per second"
-        read={(worth) => worth.savesPerSecond}
+        read={(capacity) => capacity.savesPerSecond}
       />
       <ScalingChart
         {...common}
         name="Search latency in ms, by number of machines"
         unit="ms"
-        read={(worth) => worth.searchTime}
+        read={(capacity) => capacity.searchTime}
       />
-      <Button className="last" aria-haspopup="dialog" onClick={() => openDialog({ kind: "cluster", size: shown })}>
+      <Button className="last" aria-haspopup="dialog" onClick={() => openDialog({ kind: "cluster", size: shownSize })}>
         Start a cluster of this size…
       </Button>
       {share < 1 ? <progress className="wide" aria-label="Cluster sizes measured" value={share} /> : null}

@@ -58,9 +58,9 @@ export class RowMessageRenderer {
 
   /** The stored data for the row with this canvas. Data for rows that are no longer on the page is deleted. */
   #rowOf(canvas: HTMLCanvasElement): Row {
-    const known = this.#rows.get(canvas);
-    if (known !== undefined) return known;
-    for (const before of this.#rows.keys()) if (!before.isConnected) this.#rows.delete(before);
+    const existing = this.#rows.get(canvas);
+    if (existing !== undefined) return existing;
+    for (const oldCanvas of this.#rows.keys()) if (!oldCanvas.isConnected) this.#rows.delete(oldCanvas);
     const row = { flights: new MessageCanvas(canvas), traffic: new TrafficEstimator() };
     this.#rows.set(canvas, row);
     return row;
@@ -86,8 +86,8 @@ export class RowMessageRenderer {
     this.#drawnAt = realNow;
     const grid = { size: this.#size, columnCount, sides: sidesOf(sharded) };
     for (const [shard, canvas] of canvases.entries()) {
-      const columns = (sharded.shards[shard]?.copies ?? []).map((copy) =>
-        sharded.machines.findIndex(({ id }) => id === copy.machine),
+      const columns = (sharded.shards[shard]?.copies ?? []).map((replica) =>
+        sharded.machines.findIndex(({ id }) => id === replica.machine),
       );
       this.#drawRow(canvas, { ...frame, flights: shardFlights[shard] ?? [] }, { ...grid, columns }, elapsed);
     }
@@ -96,9 +96,9 @@ export class RowMessageRenderer {
   #drawRow(canvas: HTMLCanvasElement, frame: Frame, row: ShardRowLayout, elapsed: number): void {
     const { flights, traffic } = this.#rowOf(canvas);
     const { virtualNow, playbackRate, playing } = frame;
-    const underWay = frame.flights.filter((flight) => isInFlight(flight, virtualNow));
-    traffic.observe(underWay, elapsed, playbackRate, playing);
-    const tooQuick = playing && traffic.tooQuick;
+    const inFlight = frame.flights.filter((flight) => isInFlight(flight, virtualNow));
+    traffic.observe(inFlight, elapsed, playbackRate, playing);
+    const isTooFast = playing && traffic.tooQuick;
     const field: MessageArea = {
       size: row.size,
       isCrowd: false,
@@ -112,8 +112,14 @@ export class RowMessageRenderer {
     };
     const { palette, resolution, isStill } = this.#surface;
     // Omitting the replicas suppresses message captions, which would not fit in a row.
-    flights.draw({ ...frame, replicas: [] }, field, { palette, resolution, isStill, tooQuick, chosen: undefined });
-    const thickness = tooQuick ? `${Math.round(trafficWidth(traffic.most))}px` : "";
+    flights.draw({ ...frame, replicas: [] }, field, {
+      palette,
+      resolution,
+      isStill,
+      tooQuick: isTooFast,
+      chosen: undefined,
+    });
+    const thickness = isTooFast ? `${Math.round(trafficWidth(traffic.most))}px` : "";
     const line = canvas.parentElement?.style;
     if (line !== undefined && line.getPropertyValue("--traffic") !== thickness)
       line.setProperty("--traffic", thickness);

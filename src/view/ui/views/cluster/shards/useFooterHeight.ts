@@ -8,14 +8,14 @@ import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
  */
 export function useFooterHeight(): readonly [RefCallback<HTMLElement>, number] {
   const [size, setSize] = useState({ width: 0, height: 0 });
-  const foot = useCallback((element: HTMLElement) => {
+  const footerRef = useCallback((element: HTMLElement) => {
     const measure = () => {
       const { offsetWidth: width, offsetHeight: height } = element;
-      setSize((known) => (known.width === width && known.height >= height ? known : { width, height }));
+      setSize((previous) => (previous.width === width && previous.height >= height ? previous : { width, height }));
     };
     measure();
     return observeRow(element, measure);
   }, []);
   // Add a pixel, because `offsetHeight` is rounded.
-  return [foot, size.height + 1];
+  return [footerRef, size.height + 1];
 }

@@ -37,17 +37,17 @@ export function useLessonMarks(): LessonMarks {
   const progress = useView(selectLessonProgress);
   const script = useView(({ scenario }) => scenario?.inputs.commands) ?? [];
   const stop = progress?.step === "asking" ? getStopTime(progress) : undefined;
-  const dying = script.flatMap(({ at, command }) =>
+  const failingMachines = script.flatMap(({ at, command }) =>
     command.kind === "crash" && stop !== undefined && at > stop && between(stop, at) <= IMMINENT_CRASH_WINDOW
       ? [command.replicaId]
       : [],
   );
-  const looked = progress && getHighlightedMember(progress);
+  const highlighted = progress && getHighlightedMember(progress);
   const scene = progress && getCurrentScene(progress);
   return {
     isHidden: progress?.step === "asking",
-    dying,
-    lookedAt: (machine) => (machine === looked || dying.includes(machine) ? progress?.step : undefined),
+    dying: failingMachines,
+    lookedAt: (machine) => (machine === highlighted || failingMachines.includes(machine) ? progress?.step : undefined),
     hasTwoSearches: scene?.picture === "twoSearches",
     hidesMoved: scene !== undefined && measuresNoMoves(scene),
   };

@@ -19,13 +19,15 @@ interface MessageLegend {
 }
 
 function deriveMessageLegend(frame: Frame | undefined): MessageLegend {
-  const standing = frame === undefined || frame.playing ? [] : (frame.shardFlights ?? []).flat();
-  const drawn = standing.filter((flight) => frame !== undefined && isInFlight(flight, frame.virtualNow));
+  const pausedMessages = frame === undefined || frame.playing ? [] : (frame.shardFlights ?? []).flat();
+  const visibleMessages = pausedMessages.filter(
+    (flight) => frame !== undefined && isInFlight(flight, frame.virtualNow),
+  );
   return {
-    hasVotes: drawn.some(({ shape }) => shape.startsWith("vote") || shape === "handover"),
-    hasPieces: drawn.some(({ shape }) => shape === "snapshot"),
-    mostCounted: drawn.reduce(
-      (most, { shape, entries }) => (entries > countLabelThreshold(shape) ? Math.max(most, entries) : most),
+    hasVotes: visibleMessages.some(({ shape }) => shape.startsWith("vote") || shape === "handover"),
+    hasPieces: visibleMessages.some(({ shape }) => shape === "snapshot"),
+    mostCounted: visibleMessages.reduce(
+      (max, { shape, entries }) => (entries > countLabelThreshold(shape) ? Math.max(max, entries) : max),
       0,
     ),
   };
@@ -35,7 +37,7 @@ export function useMessageLegend(): MessageLegend {
   const { frames } = useServices();
   const [signs, setSigns] = useState(() => deriveMessageLegend(frames.latest));
   useEffect(
-    () => frames.subscribe((frame) => setSigns((before) => keepIfEqual(before, deriveMessageLegend(frame)))),
+    () => frames.subscribe((frame) => setSigns((previous) => keepIfEqual(previous, deriveMessageLegend(frame)))),
     [frames],
   );
   return signs;

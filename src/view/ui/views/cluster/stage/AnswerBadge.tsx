@@ -36,7 +36,7 @@ export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps)
       placeConflictTag(layout, conflict),
     ]);
   }, [layout, replicaId, progress, linkLabels, conflict]);
-  const replica = layout.replicas.find((one) => one.replicaId === replicaId);
+  const replica = layout.replicas.find((candidate) => candidate.replicaId === replicaId);
   if (box === undefined || replica === undefined) return null;
   const corner = movePoint(box, direction(centreOf(box), replica), RING_OVERLAP);
   return (

@@ -17,23 +17,23 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   const services = useServices();
   const conflict = useView(findRecentConflict);
   const cluster = useView(({ config }) => config?.cluster);
-  const place = placeConflictTag(layout, conflict);
-  if (conflict === undefined || cluster === undefined || place === undefined) return null;
+  const box = placeConflictTag(layout, conflict);
+  if (conflict === undefined || cluster === undefined || box === undefined) return null;
   const [first, rest] = formatConflictLabel(conflict);
-  const hasSentence = place.width >= CONFLICT_TAG_SIZES.sentence.width;
-  const hasWord = place.width >= CONFLICT_TAG_SIZES.word.width;
+  const hasSentence = box.width >= CONFLICT_TAG_SIZES.sentence.width;
+  const fitsLabel = box.width >= CONFLICT_TAG_SIZES.word.width;
   return (
     <button
       type="button"
       className="stage-tag conflict-tag box small strong ink digits"
-      style={computeTagStyle(place)}
+      style={computeTagStyle(box)}
       onClick={() => void performAction(actionById("view-conflicts"), services)}
     >
       <VersionIcon
         payload={conflict.texts[0].payload}
         hues={conflict.texts.map(({ writer }) => coordinatorHue(writer, cluster))}
       />
-      <span className={hasWord ? undefined : "only-read"}>
+      <span className={fitsLabel ? undefined : "only-read"}>
         {first}
         <span className={hasSentence ? undefined : "only-read"}>{rest}</span>
       </span>

@@ -32,7 +32,7 @@ import {
   type SeenShape,
 } from "./legendContent.ts";
 
-const [BODY, FLAP] = envelopePaths(ENVELOPE_SIZE.width, ENVELOPE_SIZE.height);
+const [ENVELOPE_BODY, ENVELOPE_FLAP] = envelopePaths(ENVELOPE_SIZE.width, ENVELOPE_SIZE.height);
 
 /** An icon with its centre at the origin, in the colour of `hue`. */
 function Icon({ half, hue, children }: { readonly half: number; readonly hue: number; readonly children: ReactNode }) {
@@ -61,18 +61,18 @@ function leaderlessIcon(mark: LeaderlessMark, hue: number): ReactNode {
     return <path className="stage-range" data-differs="" d="M-8 0A16 16 0 0 1 8 0L5 8A9 9 0 0 0-5 8Z" />;
   return (
     <>
-      <path className="stage-item-body" d={BODY} />
-      <path className="stage-item-sign" d={FLAP} />
+      <path className="stage-item-body" d={ENVELOPE_BODY} />
+      <path className="stage-item-sign" d={ENVELOPE_FLAP} />
     </>
   );
 }
 
 /** A cell of a log. */
-function logCell(state: "committed" | "appended" | "covered" | "elsewhere", strike = ""): ReactNode {
+function logCell(state: "committed" | "appended" | "covered" | "elsewhere", strikePath = ""): ReactNode {
   return (
     <g className="stage-cell" data-state={state}>
       <rect x={-7.5} y={-9} width={15} height={18} />
-      <path className="stage-cell-strike" strokeWidth={2} d={strike} />
+      <path className="stage-cell-strike" strokeWidth={2} d={strikePath} />
     </g>
   );
 }
@@ -82,7 +82,7 @@ function explainMember(role: MemberRole) {
 }
 
 const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
-const BAR = "M-10-4h20v8h-20Z";
+const BAR_PATH = "M-10-4h20v8h-20Z";
 function crossedCell(tone: "stage-at-risk" | "lost"): ReactNode {
   return (
     <>
@@ -92,7 +92,7 @@ function crossedCell(tone: "stage-at-risk" | "lost"): ReactNode {
   );
 }
 
-const BOX = "M-4.5-4.5h9v9h-9Z";
+const BOX_PATH = "M-4.5-4.5h9v9h-9Z";
 
 /** Labels and icons for leader-based clusters. */
 const MARKS: Readonly<
@@ -125,8 +125,8 @@ const MARKS: Readonly<
   lacking: { name: "missing", sign: logCell("elsewhere") },
   commit: { name: "commit index", sign: <path strokeWidth={4} d="M0-11V11" /> },
   applied: { name: "applied", sign: <path className="filled" d="M0-5l6 9h-12Z" /> },
-  waiting: { name: "queued", sign: <path className="filled quiet" d={BOX} /> },
-  owed: { name: "waiting for a leader", sign: <path className="quiet" d={BOX} /> },
+  waiting: { name: "queued", sign: <path className="filled quiet" d={BOX_PATH} /> },
+  owed: { name: "waiting for a leader", sign: <path className="quiet" d={BOX_PATH} /> },
   dropped: { name: "dropped", sign: <path strokeWidth={2} d={burstPath(0.5)} /> },
   atRisk: { name: "acknowledged, at risk", sign: crossedCell("stage-at-risk") },
   doomed: { name: "acknowledged, but lost", sign: crossedCell("lost") },
@@ -143,7 +143,7 @@ const MARKS: Readonly<
     sign: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
   },
   folded: { name: "hidden entries", sign: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
-  searchable: { name: "nothing left to index", sign: <path className="stage-index-mark" d={BAR} /> },
+  searchable: { name: "nothing left to index", sign: <path className="stage-index-mark" d={BAR_PATH} /> },
   awaitingRefresh: {
     name: "next refresh",
     sign: <path className="stage-index-mark" data-behind="" transform="scale(1.3)" d={HOURGLASS_PATH} />,
@@ -152,7 +152,7 @@ const MARKS: Readonly<
     name: "rebuilding the index",
     sign: (
       <>
-        <path className="stage-index-mark" data-behind="" d={BAR} />
+        <path className="stage-index-mark" data-behind="" d={BAR_PATH} />
         <path className="stage-index-hatching" d="M-10 4l8-8m-2 8l8-8m-2 8l8-8" />
       </>
     ),
@@ -163,25 +163,25 @@ const MARKS: Readonly<
 /** Real time in milliseconds between two updates of the legend. */
 const UPDATE_INTERVAL_MS = 500;
 
-/** The entries for the current frame. `tooQuick` is true while links show numbers instead of single messages. */
-function useLegendContent(tooQuick: () => boolean, isDetailed = true): LegendContent {
+/** The entries for the current frame. `isTooFast` is true while links show numbers instead of single messages. */
+function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendContent {
   const { frames } = useServices();
   const [use, setUse] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, leftOut: "" });
   useEffect(() => {
-    let lookedAt = Number.NEGATIVE_INFINITY;
-    const seen = new Map<MessageShape, SeenShape>();
+    let checkedAt = Number.NEGATIVE_INFINITY;
+    const recentShapes = new Map<MessageShape, SeenShape>();
     let runId = 0;
     return frames.subscribe((frame: Frame) => {
       const now = performance.now();
-      if (frame.runId !== runId) seen.clear();
+      if (frame.runId !== runId) recentShapes.clear();
       runId = frame.runId;
-      recordVisibleShapes(frame, seen);
-      if (frame.playing && now - lookedAt < UPDATE_INTERVAL_MS) return;
-      lookedAt = now;
-      const next = buildLegendContent(frame, seen, tooQuick(), isDetailed);
-      setUse((before) => keepIfEqual(before, next));
+      recordVisibleShapes(frame, recentShapes);
+      if (frame.playing && now - checkedAt < UPDATE_INTERVAL_MS) return;
+      checkedAt = now;
+      const next = buildLegendContent(frame, recentShapes, isTooFast(), isDetailed);
+      setUse((previous) => keepIfEqual(previous, next));
     });
-  }, [frames, tooQuick, isDetailed]);
+  }, [frames, isTooFast, isDetailed]);
   return use;
 }
 
@@ -216,8 +216,8 @@ function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: Ent
   });
   // Message shapes normally come first. In a leaderless cluster, the item cells need explaining more.
   const entries = isBrief || use.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];
-  return entries.map(({ key, icon, name }, at) => (
-    <li key={key} className="unbroken" data-away={at < shown ? undefined : ""}>
+  return entries.map(({ key, icon, name }, index) => (
+    <li key={key} className="unbroken" data-away={index < shown ? undefined : ""}>
       {icon}
       {name}
     </li>
@@ -226,22 +226,22 @@ function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: Ent
 
 /** Measures how many trailing entries overflow the list. */
 function useOverflowCount(list: RefObject<HTMLElement | null>, use: LegendContent): number {
-  const [leftOver, setLeftOver] = useState(0);
+  const [overflowCount, setOverflowCount] = useState(0);
   useLayoutEffect(() => {
     const { current: element } = list;
     if (element === null) return undefined;
     const measure = () => {
-      const room = element.getBoundingClientRect();
+      const bounds = element.getBoundingClientRect();
       const boxes = [...element.children].map((entry) => entry.getBoundingClientRect());
-      const first = boxes.findIndex(({ right, bottom }) => right > room.right + 1 || bottom > room.bottom + 1);
-      setLeftOver(first < 0 ? 0 : use.shapes.length + use.marks.length - first);
+      const first = boxes.findIndex(({ right, bottom }) => right > bounds.right + 1 || bottom > bounds.bottom + 1);
+      setOverflowCount(first < 0 ? 0 : use.shapes.length + use.marks.length - first);
     };
     measure();
     const sizes = new ResizeObserver(measure);
-    for (const one of [element, ...element.children]) sizes.observe(one);
+    for (const target of [element, ...element.children]) sizes.observe(target);
     return () => sizes.disconnect();
   }, [list, use]);
-  return leftOver;
+  return overflowCount;
 }
 
 const LegendPopup = lazyPopup("The full legend", () => import("./LegendPopup.tsx"));
@@ -249,7 +249,7 @@ const LegendPopup = lazyPopup("The full legend", () => import("./LegendPopup.tsx
 /** Passes the entries to the popup, because `PopupButton` forwards no extra props. */
 const LegendContext = createContext<ReactNode>(null);
 
-function WholeLegend(props: PopupProps) {
+function FullLegend(props: PopupProps) {
   return <LegendPopup {...props} entries={useContext(LegendContext)} />;
 }
 
@@ -257,17 +257,17 @@ function WholeLegend(props: PopupProps) {
 export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
   const use = useLegendContent(tooQuick);
   const list = useRef<HTMLUListElement>(null);
-  const leftOver = useOverflowCount(list, use);
-  const name = leftOver > 0 ? `+${leftOver}: full legend` : "Full legend";
+  const overflowCount = useOverflowCount(list, use);
+  const name = overflowCount > 0 ? `+${overflowCount}: full legend` : "Full legend";
   return (
     <div className="stage-legend small quiet">
       <LegendContext value={<Entries use={use} />}>
-        <PopupButton className="fixed" kind="icon" name={name} opens="dialog" popup={WholeLegend}>
-          {leftOver > 0 ? `+${leftOver}` : <List size={16} aria-hidden="true" />}
+        <PopupButton className="fixed" kind="icon" name={name} opens="dialog" popup={FullLegend}>
+          {overflowCount > 0 ? `+${overflowCount}` : <List size={16} aria-hidden="true" />}
         </PopupButton>
       </LegendContext>
       <ul className="stage-entries" aria-label="Legend" ref={list}>
-        <Entries use={use} shown={use.shapes.length + use.marks.length - leftOver} />
+        <Entries use={use} shown={use.shapes.length + use.marks.length - overflowCount} />
       </ul>
     </div>
   );
@@ -283,10 +283,10 @@ export function PresenterLegend({
 }) {
   const use = useLegendContent(tooQuick, isDetailed);
   const list = useRef<HTMLUListElement>(null);
-  const leftOver = useOverflowCount(list, use);
+  const overflowCount = useOverflowCount(list, use);
   return (
     <ul className="stage-entries stage-legend-line quiet" aria-label="Legend" ref={list}>
-      <Entries use={use} shown={use.shapes.length + use.marks.length - leftOver} isBrief />
+      <Entries use={use} shown={use.shapes.length + use.marks.length - overflowCount} isBrief />
     </ul>
   );
 }

@@ -14,8 +14,8 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
   if (layout === undefined || tag === undefined || partitionedAt === undefined) return null;
   const sides = groups.map((group) => formatNames(group)).join(" from ");
   // A duration below a second is not shown, because it is not interesting yet.
-  const hasAge = age >= 1_000_000 && tag.hasAge;
-  const text = hasAge ? `partition, ${formatDuration(micros(age))}` : "partition";
+  const showsAge = age >= 1_000_000 && tag.hasAge;
+  const text = showsAge ? `partition, ${formatDuration(micros(age))}` : "partition";
   return (
     <span
       className="stage-tag partition-tag strong unbroken quiet digits"

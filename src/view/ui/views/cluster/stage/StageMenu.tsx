@@ -114,14 +114,14 @@ export function MenuEntryList({
   description,
   entries,
   element,
-  anchor: beside,
+  anchor: anchorElement,
   isByKey,
   isOpen,
   onClose,
 }: EntryListProps) {
   const descriptionId = useId();
   const isPhone = useMediaQuery(NARROW_VIEWPORT);
-  const anchor = isPhone ? PAGE_BOTTOM_ANCHOR : beside;
+  const anchor = isPhone ? PAGE_BOTTOM_ANCHOR : anchorElement;
   return (
     <Menu.Root open={isOpen} onOpenChange={(open) => !open && onClose()} modal={false}>
       <Menu.Portal container={element.closest("main")}>
@@ -161,8 +161,8 @@ export function MenuEntryList({
 
 /** Groups of entries, each below a line unless it is the first of the menu. */
 function Groups({ groups }: { readonly groups: readonly MenuGroup[] }) {
-  return groups.map((group, at) => (
-    <div key={group[0]?.id ?? at} className={at === 0 ? "pad-y-1" : "pad-y-1 line-above"}>
+  return groups.map((group, index) => (
+    <div key={group[0]?.id ?? index} className={index === 0 ? "pad-y-1" : "pad-y-1 line-above"}>
       {group.map((entry) => (
         <EntryItem key={entry.id} entry={entry} />
       ))}

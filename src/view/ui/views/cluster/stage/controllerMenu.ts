@@ -33,12 +33,14 @@ function processEntries(status: ControllerStatus, member?: number): MenuGroup {
 
 /** A member on a data machine fails with that machine, so it has no entries here. */
 function memberEntries({ status, group }: ControllerState): MenuGroup {
-  const own = listOwnMembers(group).flatMap(({ number, ownStatus }) =>
+  const ownMemberEntries = listOwnMembers(group).flatMap(({ number, ownStatus }) =>
     submenuEntries(`member${number}`, `Member #${number}`, processEntries(ownStatus, number)),
   );
   const canRebuild = status === "up" && group?.members.some((member) => member.status === "wiped");
   const rebuild = commandMenuEntry("rebuild", "Rebuild", { kind: "restartController" });
-  return canRebuild ? [...own, { ...rebuild, note: "Gives wiped members their votes back." }] : own;
+  return canRebuild
+    ? [...ownMemberEntries, { ...rebuild, note: "Gives wiped members their votes back." }]
+    : ownMemberEntries;
 }
 
 /** `replicas` are those whose link to the controller can be disconnected. */
@@ -49,8 +51,8 @@ export function buildControllerMenu(
 ): readonly MenuGroup[] {
   // A partition replaces the previous one, so repeat its groups. With shards, these are groups of machines.
   const current = (state.sharded ?? state).groups;
-  const others = current.map((group) => group.filter((member) => member !== CONTROLLER));
-  const groups = [[CONTROLLER], ...others.filter((group) => group.length > 0)];
+  const otherGroups = current.map((group) => group.filter((member) => member !== CONTROLLER));
+  const groups = [[CONTROLLER], ...otherGroups.filter((group) => group.length > 0)];
   return [
     [
       ...processEntries(controller.status),

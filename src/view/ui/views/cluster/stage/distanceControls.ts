@@ -24,17 +24,17 @@ import { commandMenuEntry, type MenuGroup } from "./menuEntry.ts";
 
 /** Explains why this run's replicas cannot be moved. Undefined if they can. */
 function immovableReason(state: ViewState): string | undefined {
-  const unsupported = selectUnsupportedReason(state, "distance");
-  if (unsupported !== undefined) return unsupported;
+  const unsupportedReason = selectUnsupportedReason(state, "distance");
+  if (unsupportedReason !== undefined) return unsupportedReason;
   return state.config?.cluster.regions.length
     ? "These replicas are in regions. Change their latencies in Settings."
     : undefined;
 }
 
 /** The resulting latency to the nearest other voter, such as "53 ms". */
-function formatLatency(frame: Frame, pull: ReplicaDrag): string {
+function formatLatency(frame: Frame, drag: ReplicaDrag): string {
   const voters = filterVoters(frame.replicas).map(({ replicaId }) => replicaId);
-  return formatDuration(latencyToNearestReplica(frame, pull, voters));
+  return formatDuration(latencyToNearestReplica(frame, drag, voters));
 }
 
 /**
@@ -44,19 +44,19 @@ function formatLatency(frame: Frame, pull: ReplicaDrag): string {
 export function distanceMenuEntries(replicaId: ReplicaId, state: ViewState, frame: Frame | undefined): MenuGroup {
   const voters = filterVoters(state.replicas);
   if (frame === undefined || voters.length < 2) return [];
-  const now = state.replicas.find((one) => one.replicaId === replicaId)?.conditions.distance ?? ZERO;
-  const mayLeave = immovableReason(state) === undefined && voters.some((one) => one.replicaId === replicaId);
+  const now = state.replicas.find((replica) => replica.replicaId === replicaId)?.conditions.distance ?? ZERO;
+  const mayLeave = immovableReason(state) === undefined && voters.some((voter) => voter.replicaId === replicaId);
   const entry = (id: string, name: string, distance: Micros | undefined): MenuGroup => {
     if (distance === undefined) return [];
-    const way = formatLatency(frame, { replicaId, distance });
-    return [commandMenuEntry(id, `${name}: ${way}`, { kind: "distance", replicaId, extra: distance })];
+    const latencyText = formatLatency(frame, { replicaId, distance });
+    return [commandMenuEntry(id, `${name}: ${latencyText}`, { kind: "distance", replicaId, extra: distance })];
   };
   return [
-    ...entry("further", "Increase latency", mayLeave ? DISTANCE_STEPS.find((one) => one > now) : undefined),
+    ...entry("further", "Increase latency", mayLeave ? DISTANCE_STEPS.find((step) => step > now) : undefined),
     ...entry(
       "nearer",
       "Decrease latency",
-      DISTANCE_STEPS.findLast((one) => one < now),
+      DISTANCE_STEPS.findLast((step) => step < now),
     ),
   ];
 }
@@ -68,47 +68,52 @@ const LABEL_OFFSET = 24;
 export function attachDistanceDrag(services: AppServices, stage: DragStage, redraw: () => void) {
   const { store, frames } = services;
   const { surface, layout } = stage;
-  const words = createDragLabel(surface);
-  let pull: ReplicaDrag | undefined;
+  const label = createDragLabel(surface);
+  let drag: ReplicaDrag | undefined;
 
-  const showPull = (next: ReplicaDrag | undefined) => {
-    pull = next;
+  const showDrag = (next: ReplicaDrag | undefined) => {
+    drag = next;
     redraw();
     const [now, frame] = [layout(), frames.latest];
-    const held = next?.hand && now?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
-    surface.toggleAttribute("data-pulling", held !== undefined);
-    setVisible(words.element, held !== undefined);
-    if (next === undefined || held === undefined || now === undefined || frame === undefined) return;
+    const draggedReplica = next?.hand && now?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
+    surface.toggleAttribute("data-pulling", draggedReplica !== undefined);
+    setVisible(label.element, draggedReplica !== undefined);
+    if (next === undefined || draggedReplica === undefined || now === undefined || frame === undefined) return;
     // Put the label above the glyph, where a finger does not cover it.
-    const away = now.sizes.reach + LABEL_OFFSET;
-    const at = { x: held.x, y: held.y - away > LABEL_OFFSET ? held.y - away : held.y + away };
-    words.say(`${formatLatency(frame, next)} to the nearest replica`, at, now.size);
+    const offset = now.sizes.reach + LABEL_OFFSET;
+    const point = {
+      x: draggedReplica.x,
+      y: draggedReplica.y - offset > LABEL_OFFSET ? draggedReplica.y - offset : draggedReplica.y + offset,
+    };
+    label.say(`${formatLatency(frame, next)} to the nearest replica`, point, now.size);
   };
 
   attachReplicaDrag(stage, {
     onTake: (replicaId) => {
       const state = store.getState();
-      const why = immovableReason(state) ?? (isAwaitingGuess(state) ? getLessonPauseReason(state) : undefined);
-      if (why !== undefined) state.notify(why);
-      return why === undefined && frames.latest !== undefined ? assignedDistance(frames.latest, replicaId) : undefined;
+      const reason = immovableReason(state) ?? (isAwaitingGuess(state) ? getLessonPauseReason(state) : undefined);
+      if (reason !== undefined) state.notify(reason);
+      return reason === undefined && frames.latest !== undefined
+        ? assignedDistance(frames.latest, replicaId)
+        : undefined;
     },
-    onPull: showPull,
+    onPull: showDrag,
     onDrop: async (dropped) => {
-      showPull(dropped);
-      const isTaken = await dispatchCommand(services, {
+      showDrag(dropped);
+      const isAccepted = await dispatchCommand(services, {
         kind: "distance",
         replicaId: dropped.replicaId,
         extra: dropped.distance,
       });
-      if (!isTaken && pull === dropped) showPull(undefined);
+      if (!isAccepted && drag === dropped) showDrag(undefined);
     },
   });
 
   return (frame: Frame): ReplicaDrag | undefined => {
     // A released replica stays at its new position until a frame reflects the command.
-    if (pull !== undefined && pull.hand === undefined && assignedDistance(frame, pull.replicaId) === pull.distance) {
-      pull = undefined;
+    if (drag !== undefined && drag.hand === undefined && assignedDistance(frame, drag.replicaId) === drag.distance) {
+      drag = undefined;
     }
-    return pull;
+    return drag;
   };
 }

@@ -11,24 +11,24 @@ import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
 import type { MenuEntry } from "./menuEntry.ts";
 
 /** The last crossed-out entry in the drawn log of `replicaId`. */
-function lastDoomedEntry({ replicas, stripIndices }: Frame, replicaId: ReplicaId) {
+function findLastStruckEntry({ replicas, stripIndices }: Frame, replicaId: ReplicaId) {
   const strip = replicas.find((replica) => replica.replicaId === replicaId)?.strip ?? [];
-  const at = strip.findLastIndex(({ doomed }) => doomed);
-  const [cell, logIndex] = [strip[at], stripIndices[at]];
+  const index = strip.findLastIndex(({ doomed }) => doomed);
+  const [cell, logIndex] = [strip[index], stripIndices[index]];
   return cell === undefined || logIndex === undefined ? undefined : { term: cell.term, logIndex };
 }
 
 /** Returns undefined if the replica shows no such entries or there is no leader. */
 export function buildRollbackQuery(replicaId: ReplicaId, { feed }: ViewState, frame: Frame): WhyQuestion | undefined {
-  const struck = lastDoomedEntry(frame, replicaId);
+  const entry = findLastStruckEntry(frame, replicaId);
   const leader = findLiveLeader(frame);
-  if (struck === undefined || leader === undefined) return undefined;
+  if (entry === undefined || leader === undefined) return undefined;
   const loss = feed.find(
     ({ fact }) =>
-      fact.kind === "writeLost" && fact.version.term === struck.term && fact.version.logIndex === struck.logIndex,
+      fact.kind === "writeLost" && fact.version.term === entry.term && fact.version.logIndex === entry.logIndex,
   );
   if (loss !== undefined) return { kind: "fact", at: loss.at, sequence: loss.sequence };
-  return { kind: "unapplied", at: frame.virtualNow, replicaId: leader, version: struck, id: "" };
+  return { kind: "unapplied", at: frame.virtualNow, replicaId: leader, version: entry, id: "" };
 }
 
 /** The menu entry that asks why acknowledged writes of a replica will be rolled back; empty if none will be. */
@@ -38,7 +38,7 @@ export function explainRollbackEntries(
   frame: Frame | undefined,
 ): readonly MenuEntry[] {
   const count = state.replicas.find((replica) => replica.replicaId === replicaId)?.doomedCount ?? 0;
-  const asked = frame === undefined || count === 0 ? undefined : buildRollbackQuery(replicaId, state, frame);
-  if (asked === undefined) return [];
-  return [{ id: "why", name: "Explain the rollback", perform: ({ store }) => store.getState().askWhy(asked) }];
+  const question = frame === undefined || count === 0 ? undefined : buildRollbackQuery(replicaId, state, frame);
+  if (question === undefined) return [];
+  return [{ id: "why", name: "Explain the rollback", perform: ({ store }) => store.getState().askWhy(question) }];
 }

@@ -42,19 +42,19 @@ export function listLeaderlessMarks(frame: Frame): readonly LeaderlessMark[] {
   const { written = [], replicas } = frame;
   const writeQuorum = findWriteQuorum(frame);
   const peers = replicas.flatMap(({ peer, alive }) => (peer === undefined ? [] : [{ ...peer, alive }]));
-  const stands = (standing: ItemStatus) => peers.some(({ standings }) => standings.includes(standing));
+  const hasStatus = (status: ItemStatus) => peers.some(({ standings }) => standings.includes(status));
   const isUsed: Readonly<Record<LeaderlessMark, boolean>> = {
     overwritten: written.some(({ isOverwritten }) => isOverwritten),
-    conflicting: stands("conflict"),
-    absent: stands("missing"),
-    older: stands("outdated"),
+    conflicting: hasStatus("conflict"),
+    absent: hasStatus("missing"),
+    older: hasStatus("outdated"),
     differing: peers.some(({ ranges, alive }) => alive && ranges.includes(false)),
     kept: peers.some(({ hints }) => hints.length > 0),
     deleted: written.some(({ isDeleted }) => isDeleted),
-    unsettled: stands("newest") && replicas.length <= HUE_COUNT,
-    unsettledInRegion: stands("newest") && replicas.length > HUE_COUNT,
-    fewCopies: stands("newest") && written.some(({ copies }) => copies < writeQuorum),
-    settled: stands("everywhere"),
+    unsettled: hasStatus("newest") && replicas.length <= HUE_COUNT,
+    unsettledInRegion: hasStatus("newest") && replicas.length > HUE_COUNT,
+    fewCopies: hasStatus("newest") && written.some(({ copies }) => copies < writeQuorum),
+    settled: hasStatus("everywhere"),
   };
   return Object.keys(LEADERLESS_MARK_LABELS)
     .filter(isLeaderlessMark)

@@ -81,7 +81,7 @@ export interface LegendContent {
 const RETENTION_MICROS = { virtual: 2_000_000, real: 4_000_000 };
 
 /** The order of the legend: election messages, replication messages (rare ones first), then client messages. */
-const ORDER: readonly MessageShape[] = [
+const SHAPE_ORDER: readonly MessageShape[] = [
   ...(["voteRequest", "voteGranted", "voteRefused", "handover"] as const),
   ...(["heartbeat", "entries", "accepted", "refused", "snapshot"] as const),
   ...(["connectionClosed", "ping", "pingReply"] as const),
@@ -89,39 +89,45 @@ const ORDER: readonly MessageShape[] = [
   ...(["write", "read", "search", "acknowledgement", "answer", "leaderQuestion", "redirect"] as const),
 ];
 
-/** Stores in `seen` the shapes of a frame, with their colours and the current virtual time. */
-export function recordVisibleShapes(frame: Frame, seen: Map<MessageShape, SeenShape>): void {
+/** Stores in `recentShapes` the shapes of a frame, with their colours and the current virtual time. */
+export function recordVisibleShapes(frame: Frame, recentShapes: Map<MessageShape, SeenShape>): void {
   // A labelled message explains itself.
   for (const flight of frame.flights)
-    if (isInFlight(flight, frame.virtualNow) && !frame.followed?.messages.some((one) => one.flight === flight.id))
-      seen.set(flight.shape, { at: frame.virtualNow, hue: messageHue(flight, frame.config.cluster, stageHues(frame)) });
+    if (
+      isInFlight(flight, frame.virtualNow) &&
+      !frame.followed?.messages.some((message) => message.flight === flight.id)
+    )
+      recentShapes.set(flight.shape, {
+        at: frame.virtualNow,
+        hue: messageHue(flight, frame.config.cluster, stageHues(frame)),
+      });
 }
 
-/** The entries of the legend for a frame. `seen` has the last appearance of each shape. */
+/** The entries of the legend for a frame. `recentShapes` has the last appearance of each shape. */
 export function buildLegendContent(
   frame: Frame,
-  seen: ReadonlyMap<MessageShape, SeenShape>,
-  tooQuick: boolean,
+  recentShapes: ReadonlyMap<MessageShape, SeenShape>,
+  isTooFast: boolean,
   isDetailed = true,
 ): LegendContent {
   const isRecent = (shape: MessageShape) => {
-    const at = seen.get(shape)?.at;
+    const at = recentShapes.get(shape)?.at;
     const memory = Math.max(RETENTION_MICROS.virtual, RETENTION_MICROS.real * frame.playbackRate);
     return at !== undefined && at <= frame.virtualNow && frame.virtualNow - at <= memory;
   };
-  const shows = tooQuick && frame.playing ? [] : ORDER.filter(isRecent);
-  const shapes = shows.map((shape) => ({ shape, hue: seen.get(shape)?.hue ?? 0 }));
+  const shownShapes = isTooFast && frame.playing ? [] : SHAPE_ORDER.filter(isRecent);
+  const shapes = shownShapes.map((shape) => ({ shape, hue: recentShapes.get(shape)?.hue ?? 0 }));
   if (frame.written !== undefined) {
     const marks = [
-      ...(tooQuick && frame.playing ? (["traffic"] as const) : []),
+      ...(isTooFast && frame.playing ? (["traffic"] as const) : []),
       ...listMemberRoles(frame),
       ...listLeaderlessMarks(frame),
       ...listIndexMarks(frame),
     ];
     // An envelope is explained only once.
-    const others = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
+    const otherShapes = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
     return {
-      shapes: others,
+      shapes: otherShapes,
       marks,
       hue: pendingWriteHue(frame),
       leftOut: "",
@@ -130,16 +136,16 @@ export function buildLegendContent(
   }
   // Grey has its own entry in the legend.
   const isColoured = (term: number) => stageHues(frame)(term) !== GREY_HUE;
-  const hueOfMost = (mark: CellMark) => stageHues(frame)(commonest(termsOfCells(frame, mark).filter(isColoured)));
+  const commonestHue = (mark: CellMark) => stageHues(frame)(commonest(termsOfCells(frame, mark).filter(isColoured)));
   const hueOfRole = (role: string) =>
     stageHues(frame)(
-      commonest(frame.replicas.flatMap((one) => (shapeOfRole(one) === role ? one.status.currentTerm : []))),
+      commonest(frame.replicas.flatMap((replica) => (shapeOfRole(replica) === role ? replica.status.currentTerm : []))),
     );
   const cellHues = {
-    committed: hueOfMost("committed"),
-    appended: hueOfMost("appended") || hueOfMost("committed"),
-    atRisk: hueOfMost("doomed"),
-    doomed: hueOfMost("doomed"),
+    committed: commonestHue("committed"),
+    appended: commonestHue("appended") || commonestHue("committed"),
+    atRisk: commonestHue("doomed"),
+    doomed: commonestHue("doomed"),
     olderTerm: GREY_HUE,
     leader: hueOfRole("leader"),
     candidate: hueOfRole("candidate"),
@@ -148,7 +154,7 @@ export function buildLegendContent(
     ...rolesOf(frame),
     ...listMemberRoles(frame),
     ...listIndexMarks(frame),
-    ...marksOf(frame, tooQuick && frame.playing, isDetailed),
+    ...marksOf(frame, isTooFast && frame.playing, isDetailed),
   ];
   return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: describeOmittedEntries(frame.stripIndices) };
 }
@@ -156,14 +162,16 @@ export function buildLegendContent(
 function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
   // Where nobody votes, the lack of a vote does not describe a learner.
   const learner = controller ? "joining" : "learner";
-  const roles = replicas.map((one) => (one.alive && one.membership === "learner" ? learner : shapeOfRole(one)));
+  const roles = replicas.map((replica) =>
+    replica.alive && replica.membership === "learner" ? learner : shapeOfRole(replica),
+  );
   return (["leader", "candidate", learner] as const).filter((role) => roles.includes(role));
 }
 
 function listMemberRoles(frame: Frame): readonly MemberRole[] {
   const group = findGroup(frame);
-  const shown = group?.members.map((member) => roleOfMember(group, member));
-  return (["leading", "successor", "voting", "away"] as const).filter((role) => shown?.includes(role));
+  const roles = group?.members.map((member) => roleOfMember(group, member));
+  return (["leading", "successor", "voting", "away"] as const).filter((role) => roles?.includes(role));
 }
 
 /** The bars of the index indicator. Refreshes come and go with every write, so their mark is listed permanently. */
@@ -176,16 +184,16 @@ function listIndexMarks({ config: { cluster }, replicas }: Frame): readonly Lege
 }
 
 /** The marks for problems, then the marks for the log itself. */
-function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly LegendMark[] {
+function marksOf(frame: Frame, isTooFast: boolean, isDetailed: boolean): readonly LegendMark[] {
   const { replicas } = withCurrentMembers(frame);
   const hasLeader = replicas.some((replica) => replica.alive && replica.status.role === "leader");
   const marks: LegendMark[] = [];
-  if (tooQuick) marks.push("traffic");
+  if (isTooFast) marks.push("traffic");
   if (replicas.some((replica) => replica.doomedCount > 0))
     marks.push(classifyLosses(frame).pending > 0 ? "atRisk" : "doomed");
   if (listGreyTerms(frame).length > 0) marks.push("olderTerm");
   if (isDetailed && describeOmittedEntries(frame.stripIndices) !== "") marks.push("folded");
-  if (!tooQuick && frame.flights.some(({ lostAt }) => lostAt !== undefined && lostAt <= frame.virtualNow))
+  if (!isTooFast && frame.flights.some(({ lostAt }) => lostAt !== undefined && lostAt <= frame.virtualNow))
     marks.push("dropped");
   if (
     isDetailed &&
@@ -197,7 +205,7 @@ function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly
   else if (frame.group !== undefined && hasLeader) marks.push("voters");
   if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
   if (hasCoveredCells(frame)) marks.push("covered");
-  if (hasLackingCells(withCurrentMembers(frame))) marks.push("lacking");
+  if (hasMissingCells(withCurrentMembers(frame))) marks.push("lacking");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
   if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
   if (isDetailed) return [...marks, "commit", "applied"];
@@ -208,17 +216,21 @@ function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly
 /** True if a drawn log has grey cells: entries that the replica has only in its snapshot. */
 function hasCoveredCells({ replicas, stripIndices }: Frame): boolean {
   return replicas.some(({ strip, lastLogIndex }) =>
-    strip.some(({ term }, at) => term === 0 && (stripIndices[at] ?? Infinity) <= lastLogIndex),
+    strip.some(({ term }, index) => term === 0 && (stripIndices[index] ?? Infinity) <= lastLogIndex),
   );
 }
 
 /** Number of dotted cells in one log from which they are explained. Fewer come and go with each write. */
-const MANY_LACKING = 3;
+const MIN_MISSING_CELLS = 3;
 
 /** True if a drawn log has several dotted cells: entries that only other replicas have. */
-function hasLackingCells({ replicas, stripIndices }: Frame): boolean {
-  const held = stripIndices.filter((_, at) => replicas.some(({ strip }) => (strip[at]?.term ?? 0) > 0));
-  return replicas.some(({ lastLogIndex }) => held.filter((index) => index > lastLogIndex).length >= MANY_LACKING);
+function hasMissingCells({ replicas, stripIndices }: Frame): boolean {
+  const existingIndices = stripIndices.filter((_, index) =>
+    replicas.some(({ strip }) => (strip[index]?.term ?? 0) > 0),
+  );
+  return replicas.some(
+    ({ lastLogIndex }) => existingIndices.filter((index) => index > lastLogIndex).length >= MIN_MISSING_CELLS,
+  );
 }
 
 type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;
@@ -226,8 +238,8 @@ type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;
 /** The term of each drawn cell that a mark explains. */
 function termsOfCells({ replicas, stripIndices }: Frame, mark: CellMark): readonly number[] {
   return replicas.flatMap(({ strip, status }) =>
-    strip.flatMap(({ term, doomed }, at) => {
-      const state = (stripIndices[at] ?? 0) <= status.commitIndex ? "committed" : "appended";
+    strip.flatMap(({ term, doomed }, index) => {
+      const state = (stripIndices[index] ?? 0) <= status.commitIndex ? "committed" : "appended";
       return term > 0 && (mark === "doomed" ? doomed : mark === state) ? [term] : [];
     }),
   );
@@ -235,6 +247,6 @@ function termsOfCells({ replicas, stripIndices }: Frame, mark: CellMark): readon
 
 /** The term that occurs most often; 0 without any. */
 function commonest(terms: readonly number[]): number {
-  const times = (term: number) => terms.filter((one) => one === term).length;
-  return [...new Set(terms)].sort((a, b) => times(b) - times(a) || b - a)[0] ?? 0;
+  const countOf = (term: number) => terms.filter((candidate) => candidate === term).length;
+  return [...new Set(terms)].sort((a, b) => countOf(b) - countOf(a) || b - a)[0] ?? 0;
 }

@@ -15,18 +15,24 @@ export function reserveLessonPlaces(
   if (scenario === undefined || frame.sharded !== undefined) return undefined;
   const initial = scenario.inputs.config.cluster.replicaCount;
   let total = initial;
-  let removes = false;
+  let hasRemoval = false;
   for (const { command } of scenario.inputs.commands) {
     if (command.kind === "addReplica" || command.kind === "replaceReplica") total += 1;
     if (command.kind === "changeMembers") total = Math.max(total, ...command.voters);
-    removes ||= command.kind === "removeReplica" || command.kind === "changeMembers";
+    hasRemoval ||= command.kind === "removeReplica" || command.kind === "changeMembers";
   }
-  if (total === initial && !removes) return undefined;
+  if (total === initial && !hasRemoval) return undefined;
   const progress = selectLessonProgress(state);
-  const told = progress?.lesson.scenes.slice(0, progress.sceneIndex + (progress.step === "coming" ? 0 : 1)) ?? [];
-  const announced = replicaIds(total)
+  const narratedScenes =
+    progress?.lesson.scenes.slice(0, progress.sceneIndex + (progress.step === "coming" ? 0 : 1)) ?? [];
+  const announcedReplicas = replicaIds(total)
     .slice(frame.replicas.length)
-    .filter((id) => told.some(({ say, ask }) => `${say} ${ask?.words}`.includes(nameOf(id))));
+    .filter((id) => narratedScenes.some(({ say, ask }) => `${say} ${ask?.words}`.includes(nameOf(id))));
   // During a partition, a new replica starts on the leader's side.
-  return { initial, total, announced, beside: announced.length === 0 ? undefined : findLiveLeader(frame) };
+  return {
+    initial,
+    total,
+    announced: announcedReplicas,
+    beside: announcedReplicas.length === 0 ? undefined : findLiveLeader(frame),
+  };
 }

@@ -57,8 +57,8 @@ export function twoWayLinkCommands(kind: "cut" | "restore", from: Address, to: A
 
 /** The ends of a link whose messages do not reach the other end: `a`, `b`, both or neither. */
 export function blockedSenders(a: Address, b: Address, { cuts }: ViewState): readonly Address[] {
-  const isCut = (from: Address, to: Address) => cuts.some((cut) => cut.from === from && cut.to === to);
-  return [...(isCut(a, b) ? [a] : []), ...(isCut(b, a) ? [b] : [])];
+  const isBlocked = (from: Address, to: Address) => cuts.some((link) => link.from === from && link.to === to);
+  return [...(isBlocked(a, b) ? [a] : []), ...(isBlocked(b, a) ? [b] : [])];
 }
 
 /** The entry that restores all links; empty when no link is cut. */

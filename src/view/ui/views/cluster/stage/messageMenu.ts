@@ -40,7 +40,9 @@ function actionEntries(
   });
   return [
     entry("Drop", "drop", { kind: "drop" }),
-    ...MESSAGE_DELAYS.map((by) => entry(`Delay by ${formatDuration(by)}`, `delay${by}`, { kind: "delay", by })),
+    ...MESSAGE_DELAYS.map((delay) =>
+      entry(`Delay by ${formatDuration(delay)}`, `delay${delay}`, { kind: "delay", by: delay }),
+    ),
     entry("Duplicate", "duplicate", { kind: "duplicate" }),
   ];
 }
@@ -61,11 +63,11 @@ function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micr
 }
 
 /** Messages on their way between `a` and `b`, in the order of arrival. */
-function flightsBetween({ flights, virtualNow }: Frame, a: Address, b: Address): readonly MessageFrame[] {
+function listMessagesBetween({ flights, virtualNow }: Frame, a: Address, b: Address): readonly MessageFrame[] {
   return flights
     .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))
     .filter((flight) => flight.lostAt === undefined && isInFlight(flight, virtualNow))
-    .sort((one, other) => one.deliverAt - other.deliverAt);
+    .sort((first, second) => first.deliverAt - second.deliverAt);
 }
 
 /**
@@ -78,7 +80,7 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
     const perform = ({ session }: AppServices) => session.pause();
     entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform });
   } else if (frame !== undefined) {
-    const flights = flightsBetween(frame, a, b).slice(0, MAX_LISTED_MESSAGES);
+    const flights = listMessagesBetween(frame, a, b).slice(0, MAX_LISTED_MESSAGES);
     entries.push({
       id: "messages",
       name: `Messages in flight: ${flights.length === 0 ? "none" : flights.length}`,
@@ -108,26 +110,28 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
 
 /** A crash does not recall the messages that have left, whereas textbook figures often assume that they are lost. */
 export function dropSentMessagesEntries(sender: Address, frame: Frame | undefined): MenuGroup {
-  const drops = (frame?.playing === false ? frame.flights : [])
+  const dropCommands = (frame?.playing === false ? frame.flights : [])
     .filter(({ from, lostAt }) => from === sender && lostAt === undefined)
     .map(({ id }): Command => ({ kind: "message", flight: id, action: { kind: "drop" } }));
   const name = "Drop its messages";
-  const perform = (services: AppServices): Promise<void> => dispatchTogether(services, drops, { name });
-  return drops.length === 0 ? [] : [{ id: "dropSent", name, note: `${drops.length} still in flight`, perform }];
+  const perform = (services: AppServices): Promise<void> => dispatchTogether(services, dropCommands, { name });
+  return dropCommands.length === 0
+    ? []
+    : [{ id: "dropSent", name, note: `${dropCommands.length} still in flight`, perform }];
 }
 
 /** Retries the command every frame until a message is in flight. While paused, it only tries once. */
 async function applyToNextMessage(services: AppServices, command: NextMessage): Promise<void> {
   const { frames, store } = services;
-  const ask = () => notifyOnError(services, () => tryCommand(services, command));
-  let outcome = await ask();
+  const submit = () => notifyOnError(services, () => tryCommand(services, command));
+  let outcome = await submit();
   for (
-    let tries = 1;
-    tries < MAX_WAIT_FRAMES && foundNoMessage(outcome) && frames.latest?.playing === true;
-    tries += 1
+    let attempts = 1;
+    attempts < MAX_WAIT_FRAMES && foundNoMessage(outcome) && frames.latest?.playing === true;
+    attempts += 1
   ) {
     await nextFrame(services);
-    outcome = await ask();
+    outcome = await submit();
   }
   if (outcome?.taken === false) store.getState().notify(outcome.problem.message);
 }
@@ -139,9 +143,9 @@ function foundNoMessage(outcome: Awaited<ReturnType<AppServices["session"]["comm
 function nextFrame({ frames }: AppServices): Promise<void> {
   return new Promise((resolve) => {
     // A new listener immediately gets the current frame, but the next one is needed.
-    const before = frames.latest;
+    const previousFrame = frames.latest;
     const stop = frames.subscribe((frame) => {
-      if (frame === before) return;
+      if (frame === previousFrame) return;
       stop();
       resolve();
     });

@@ -29,18 +29,20 @@ function findRegion(name: string, { config }: ViewState): Region | undefined {
 }
 
 /** What the largest connected group outside the region could do alone. */
-function describeRest(region: Region, state: ViewState, cluster: ClusterConfig): string {
+function describeRemainingReplicas(region: Region, state: ViewState, cluster: ClusterConfig): string {
   const health = assessClusterHealth(state, cluster);
-  const voters = health.alive.filter((one) => canVote(one) && !region.replicas.includes(one.replicaId));
-  const sides = voters.map((one) => findReachableReplicas(health, one).filter((other) => voters.includes(other)));
+  const voters = health.alive.filter((replica) => canVote(replica) && !region.replicas.includes(replica.replicaId));
+  const sides = voters.map((voter) =>
+    findReachableReplicas(health, voter).filter((replica) => voters.includes(replica)),
+  );
   const [rest = []] = sides.toSorted((a, b) => b.length - a.length);
-  const share = `Without it, ${rest.length} of ${health.total} replicas can work together`;
+  const countText = `Without it, ${rest.length} of ${health.total} replicas can work together`;
   const canWrite = sides.map(listReplicaIds).some((ids) => ids.some((id) => health.rules.canAcknowledge(id, ids)));
   // With a controller, the outcome depends on the in-sync set and not on a count.
   if (!electsLeader(cluster))
-    return hasLeader(cluster) ? `${share}.` : `${share}: ${canWrite ? "enough" : "too few"} for a write.`;
-  if (!hasElectionQuorum(health, rest)) return `${share}: no majority.`;
-  return `${share}: a majority${canWrite ? "" : ", but too few for a write"}.`;
+    return hasLeader(cluster) ? `${countText}.` : `${countText}: ${canWrite ? "enough" : "too few"} for a write.`;
+  if (!hasElectionQuorum(health, rest)) return `${countText}: no majority.`;
+  return `${countText}: a majority${canWrite ? "" : ", but too few for a write"}.`;
 }
 
 export function describeRegion(name: string, state: ViewState): string | undefined {
@@ -52,7 +54,7 @@ export function describeRegion(name: string, state: ViewState): string | undefin
     `This region holds ${formatReplicaNames(inside)} (${inside.filter(isResponsive).length} of ${inside.length} running).`,
     listControllerMachines(state, region).length > 0 ? `It also holds ${part}.` : [],
     isRegionIsolated(state, region) ? "It is isolated." : [],
-    describeRest(region, state, state.config.cluster),
+    describeRemainingReplicas(region, state, state.config.cluster),
   ]
     .flat()
     .join(" ");

@@ -41,12 +41,14 @@ export function buildReplicaMenu(
   const replica = state.replicas.find((summary) => summary.replicaId === replicaId);
   if (replica === undefined) return [];
   const peers = state.replicas.map((summary) => summary.replicaId).filter((id) => id !== replicaId);
-  const others = [...peers, ...(frame?.controller ? [CONTROLLER] : [])];
-  const healing = healMenuEntries(state).flat();
-  const isIsolated = healing.length > 0 && peers.every((peer) => blockedSenders(replicaId, peer, state).length === 2);
-  const isolating = others.length === 0 ? [] : [commandMenuEntry("isolate", "Isolate", { kind: "isolate", replicaId })];
-  const links = others.map((other) => linkEntry(replicaId, other, state));
-  const looking: MenuEntry = {
+  const otherMembers = [...peers, ...(frame?.controller ? [CONTROLLER] : [])];
+  const healEntries = healMenuEntries(state).flat();
+  const isIsolated =
+    healEntries.length > 0 && peers.every((peer) => blockedSenders(replicaId, peer, state).length === 2);
+  const isolateEntries =
+    otherMembers.length === 0 ? [] : [commandMenuEntry("isolate", "Isolate", { kind: "isolate", replicaId })];
+  const links = otherMembers.map((peer) => linkEntry(replicaId, peer, state));
+  const searchEntry: MenuEntry = {
     id: "search",
     name: "Search here",
     perform: (services) => {
@@ -55,18 +57,18 @@ export function buildReplicaMenu(
       return searchOnReplica(services, replicaId);
     },
   };
-  const writing: MenuEntry = {
+  const writeEntry: MenuEntry = {
     id: "write",
     name: "Write here",
     perform: (services) => writeToReplica(services, replicaId),
   };
   const canWrite = replica.alive && isVotingMember(replica) && state.clients.length > 0;
-  const inspecting: MenuEntry = {
+  const inspectEntry: MenuEntry = {
     id: "inspect",
     name: "Inspect",
     perform: (services) => openInspector(services, { kind: "replica", replicaId }),
   };
-  const more = [
+  const submenus = [
     ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
     ...submenuEntries("process", "Process", processEntries(replica, selectClusterKindText(state))),
     ...submenuEntries("disk", "Disk", diskEntries(replicaId)),
@@ -74,8 +76,8 @@ export function buildReplicaMenu(
     ...submenuEntries("leadership", "Leadership", leadershipEntries(replica, state)),
     ...submenuEntries("membership", "Membership", buildReplicaMembershipItems(replica, state)),
     // Isolating stays possible, because the replica may still reach its clients or the controller.
-    ...(isIsolated ? isolating : healing),
-    ...(canWrite ? [writing] : []),
+    ...(isIsolated ? isolateEntries : healEntries),
+    ...(canWrite ? [writeEntry] : []),
     faultFormEntry(replicaId),
     ...explainRollbackEntries(replicaId, state, frame),
   ];
@@ -83,12 +85,12 @@ export function buildReplicaMenu(
     [
       killOrRestartEntry(replicaId, replica),
       ...(replica.alive ? [] : dropSentMessagesEntries(replicaId, frame)),
-      ...(isIsolated ? healing : isolating),
+      ...(isIsolated ? healEntries : isolateEntries),
       ...slowDownEntries(replica, state),
       ...(selectSupports(state, "timeOut") ? [timeOutEntry(replica, state)] : []),
-      ...panelEntries(inspecting, looking),
+      ...panelEntries(inspectEntry, searchEntry),
     ],
-    submenuEntries("more", "More", more),
+    submenuEntries("more", "More", submenus),
   ];
 }
 
@@ -102,8 +104,8 @@ export function faultFormEntry(replicaId: ReplicaId): MenuEntry {
 
 export function killOrRestartEntry(replicaId: ReplicaId, replica: ReplicaSummary): MenuEntry {
   if (!replica.alive) return commandMenuEntry("restart", "Restart", { kind: "restart", replicaId });
-  const killing = commandMenuEntry("kill", "Kill", createKillCommand(replicaId));
-  return replica.role === "leader" ? { ...killing, key: "K" } : killing;
+  const killEntry = commandMenuEntry("kill", "Kill", createKillCommand(replicaId));
+  return replica.role === "leader" ? { ...killEntry, key: "K" } : killEntry;
 }
 
 /** Slows a replica enough to show at this run's rates, or restores its speed. */
@@ -122,14 +124,14 @@ function slowDownEntries(
 }
 
 /** The commands whose entries are outside the Process submenu. */
-type ListedElsewhere =
+type NonProcessCommand =
   | ("restart" | "isolate" | "distance" | "disk" | "corrupt" | "wipe" | "clock")
   | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster");
 
 /** Entries that cause or end faults of a replica's process. */
 function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusing }: ClusterKindText): MenuGroup {
   const { paused, refusesWrites } = conditions;
-  const entries: Record<Exclude<ReplicaCommand["kind"], ListedElsewhere>, MenuEntry | false> = {
+  const entries: Record<Exclude<ReplicaCommand["kind"], NonProcessCommand>, MenuEntry | false> = {
     pause: alive && !paused && { id: "pause", name: "Pause", choices: pauseEntries(replicaId) },
     resume: alive && paused && commandMenuEntry("resume", "Resume", { kind: "resume", replicaId }),
     slow: { id: "slow", name: "Speed", choices: slowEntries(replicaId) },
@@ -144,13 +146,13 @@ function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refu
 
 /** Entries that pause a machine for different durations. */
 export function pauseEntries(replicaId: ReplicaId): readonly MenuEntry[] {
-  const lasting = (id: string, name: string, lasts: Micros) =>
+  const timedEntry = (id: string, name: string, lasts: Micros) =>
     commandMenuEntry(id, name, { kind: "pause", replicaId, lasts });
   return [
     commandMenuEntry("pauseOpen", "Until resumed", { kind: "pause", replicaId }),
-    lasting("pauseShort", "For 200 ms", millis(200)),
-    lasting("pause1", "For 1 s", seconds(1)),
-    lasting("pause5", "For 5 s", seconds(5)),
+    timedEntry("pauseShort", "For 200 ms", millis(200)),
+    timedEntry("pause1", "For 1 s", seconds(1)),
+    timedEntry("pause5", "For 5 s", seconds(5)),
   ];
 }
 
@@ -199,18 +201,20 @@ function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup
   const { config, replicas, group } = state;
   const { replicaId, alive, role } = replica;
   if (!alive || !isVotingMember(replica) || role === "leader" || !selectSupports(state, "leaderChange")) return [];
-  const promoting = commandMenuEntry("promote", "Force promotion", { kind: "promote", replicaId });
-  const handing = commandMenuEntry("transfer", "Transfer here", { kind: "transfer", replicaId });
-  const now = replicas.some((other) => other.alive && other.role === "leader") ? [handing, promoting] : [promoting];
+  const promoteEntry = commandMenuEntry("promote", "Force promotion", { kind: "promote", replicaId });
+  const transferEntry = commandMenuEntry("transfer", "Transfer here", { kind: "transfer", replicaId });
+  const now = replicas.some((otherReplica) => otherReplica.alive && otherReplica.role === "leader")
+    ? [transferEntry, promoteEntry]
+    : [promoteEntry];
   const region = config?.cluster.regions.find(({ replicas }) => replicas.includes(replicaId));
   if (config === undefined || region === undefined || config.cluster.initialLeader === replicaId) return now;
   // A replica that joined later cannot be the initial leader.
   if (group !== undefined && replicaId > group.atFirst.cluster.replicaCount) return now;
   const { name } = region;
-  const leading: MenuEntry = {
+  const leadFromEntry: MenuEntry = {
     id: "leadFrom",
     name: "Replay with this leader",
     perform: (services) => replayWithLeader(services, replicaId, name),
   };
-  return [...now, leading];
+  return [...now, leadFromEntry];
 }

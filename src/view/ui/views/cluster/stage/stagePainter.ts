@@ -80,9 +80,9 @@ export class StagePainter {
     const frame = this.#frame;
     if (frame === undefined) return;
     const { palette, resolution, isStill } = this.#field;
-    const interest = isKeyFrame ? interestIn(frame) : undefined;
-    if (interest !== undefined) {
-      this.#growth = this.figure.findGrowth(frame, this.#field.size, palette.grow, interest);
+    const uiState = isKeyFrame ? interestIn(frame) : undefined;
+    if (uiState !== undefined) {
+      this.#growth = this.figure.findGrowth(frame, this.#field.size, palette.grow, uiState);
       writeStyle(elements.plane, "--grow", String(this.#growth));
     }
     const view = {
@@ -93,7 +93,7 @@ export class StagePainter {
       isTouch: this.isTouch,
       realNow: performance.now(),
     };
-    if (interest !== undefined) this.figure.draw(frame, view, interest);
+    if (uiState !== undefined) this.figure.draw(frame, view, uiState);
     else this.figure.moveMessages(frame, view);
     const { layout } = this.figure;
     if (layout !== undefined && layout !== this.#shownLayout) {

@@ -3,6 +3,6 @@ import type { Box } from "../../../../layout/geometry.ts";
 
 /** Converts a tag's layout box to inline styles. */
 export function computeTagStyle({ x, y, width, height }: Box): CSSProperties {
-  const grown = (length: number): string => `calc(${length}px * var(--grow))`;
-  return { left: grown(x), top: grown(y), maxWidth: width, height };
+  const toScaledLength = (length: number): string => `calc(${length}px * var(--grow))`;
+  return { left: toScaledLength(x), top: toScaledLength(y), maxWidth: width, height };
 }

@@ -7,7 +7,7 @@ import { isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
 import type { MenuEntry } from "./menuEntry.ts";
 
-function whyTimerCannotFire(replica: ReplicaSummary): string | undefined {
+function explainBlockedTimer(replica: ReplicaSummary): string | undefined {
   if (!replica.alive) return "It is down.";
   if (replica.conditions.paused) return "Its process is paused.";
   if (replica.role === "leader") return "A leader has no election timer.";
@@ -20,11 +20,11 @@ export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEnt
     id: "timeOut",
     name: "Time out now",
     perform: async (services) => {
-      const isTaken = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
+      const isAccepted = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
       // The timer fires in a later event of this instant, which a paused run would not show.
-      if (isTaken && !getLatestState(services).playing)
+      if (isAccepted && !getLatestState(services).playing)
         await takeStep(services, "next", { commanded: replica.replicaId });
     },
-    unavailable: selectUnsupportedReason(state, "timeOut") ?? whyTimerCannotFire(replica),
+    unavailable: selectUnsupportedReason(state, "timeOut") ?? explainBlockedTimer(replica),
   };
 }

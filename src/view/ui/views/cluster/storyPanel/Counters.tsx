@@ -101,13 +101,13 @@ const COUNTERS: readonly Counter[] = [
 
 function CounterItem({ counter }: { readonly counter: Counter }) {
   const value = useView(counter.value);
-  const omitted = useView((state) =>
+  const omittedNames = useView((state) =>
     counter.omitsIsolated ? formatList(selectDrillResult(state)?.isolatedClients ?? []) : "",
   );
   const meaning = useView((state) =>
-    omitted === ""
+    omittedNames === ""
       ? (counter.detail?.(state) ?? counter.meaning)
-      : `${counter.meaning} The drill leaves out ${omitted}.`,
+      : `${counter.meaning} The drill leaves out ${omittedNames}.`,
   );
   const parts = useView((state) => counter.parts?.(state));
   const openDialog = useView((state) => state.openDialog);
@@ -153,32 +153,32 @@ function LostCounter() {
         ),
   );
   const openDialog = useView((state) => state.openDialog);
-  const late = useView(countLateLosses);
+  const lateLosses = useView(countLateLosses);
   const isRestored = useView(({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined);
   const isWarned = useView(({ shownStory }) => shownStory?.warnsOfLoss === true);
-  const isOpen = lost === 0 && (atRisk > 0 || isWarned);
-  const count = isOpen ? atRisk : lost;
-  const isWhole = count === 0 && !isOpen;
-  const [name, note] = isWhole
+  const isOnlyAtRisk = lost === 0 && (atRisk > 0 || isWarned);
+  const count = isOnlyAtRisk ? atRisk : lost;
+  const isNothingLost = count === 0 && !isOnlyAtRisk;
+  const [name, note] = isNothingLost
     ? ["nothing lost"]
-    : isOpen
+    : isOnlyAtRisk
       ? ["at risk", count === 0 ? "so far" : `only on ${holders || "some replicas"}`]
       : [
           "lost",
-          late > 0
-            ? `(${omittedLate > 0 ? "plus " : ""}${formatCount(late)} acknowledged late)`
+          lateLosses > 0
+            ? `(${omittedLate > 0 ? "plus " : ""}${formatCount(lateLosses)} acknowledged late)`
             : atRisk > 0
               ? `and ${formatCount(atRisk)} at risk`
               : `acknowledged ${lost === 1 ? "write" : "writes"}`,
         ];
   // Beside a restore's counters, "nothing lost" would be understood as "everything is fine".
   if (isRestored && count === 0) return null;
-  const className = `counters-lost round ${isWhole ? "" : isOpen ? "warning" : "lost"}`;
+  const className = `counters-lost round ${isNothingLost ? "" : isOnlyAtRisk ? "warning" : "lost"}`;
   const content = (
     <>
       <span className="counters-value row bold unbroken">
-        {isWhole ? <Check aria-hidden="true" /> : isOpen ? null : <X aria-hidden="true" />}
-        {isWhole ? null : formatCount(count)}
+        {isNothingLost ? <Check aria-hidden="true" /> : isOnlyAtRisk ? null : <X aria-hidden="true" />}
+        {isNothingLost ? null : formatCount(count)}
       </span>{" "}
       <span className="counters-name strong">{name}</span>
       {note === undefined ? null : <span className="counters-note small faint"> {note}</span>}
@@ -218,9 +218,9 @@ function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
 function keepCountersInside(cell: HTMLElement): () => void {
   const measure = () => {
     cell.toggleAttribute("data-tight", false);
-    const room = cell.getBoundingClientRect();
-    const last = cell.lastElementChild?.getBoundingClientRect() ?? room;
-    cell.toggleAttribute("data-tight", last.right > room.right + 1 || last.bottom > room.bottom + 1);
+    const bounds = cell.getBoundingClientRect();
+    const last = cell.lastElementChild?.getBoundingClientRect() ?? bounds;
+    cell.toggleAttribute("data-tight", last.right > bounds.right + 1 || last.bottom > bounds.bottom + 1);
   };
   measure();
   // Measuring can change sizes, so defer it to the next frame to avoid a ResizeObserver loop.

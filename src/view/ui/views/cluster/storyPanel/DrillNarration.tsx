@@ -10,10 +10,10 @@ import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";
 import { StoryLayout } from "./StoryPanel.tsx";
 
 export default function DrillNarration(): ReactNode {
-  const isOfSearch = useView((state) => isPreviewShown(state) && state.view === "stage");
-  const ofSearch = useSearchStory();
+  const isAboutSearch = useView((state) => isPreviewShown(state) && state.view === "stage");
+  const searchStory = useSearchStory();
   const story = useRealRunView((state) =>
-    withDrillResult(ofSearch ?? selectShardedStory(state) ?? selectStory(state), state),
+    withDrillResult(searchStory ?? selectShardedStory(state) ?? selectStory(state), state),
   );
-  return <StoryLayout story={story} below={null} isOfSearch={isOfSearch} />;
+  return <StoryLayout story={story} below={null} isOfSearch={isAboutSearch} />;
 }

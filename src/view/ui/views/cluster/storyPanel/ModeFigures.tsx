@@ -18,11 +18,11 @@ export function ModeFigures({ result, isShort = false }: ModeFiguresProps): Reac
   // A recorded result is frozen at the switch.
   const risk = result.isRecorded ? "then at risk" : "at risk";
   if (isShort) {
-    const [count, fate] =
+    const [count, label] =
       lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, risk] : [failed, "failed"];
     return (
       <span className={lost > 0 ? "lost" : count > 0 ? "warning" : "mode-intact"}>
-        {formatCount(count)} {fate}
+        {formatCount(count)} {label}
       </span>
     );
   }

@@ -25,8 +25,8 @@ function shrink(cell: HTMLElement): boolean {
 
 /** Hides more and more parts until the text fits. If it never does, shows everything and lets the cell scroll. */
 function fit(cell: HTMLElement): void {
-  for (const words of OMISSION_LEVELS) {
-    cell.dataset.without = words;
+  for (const level of OMISSION_LEVELS) {
+    cell.dataset.without = level;
     if (!shrink(cell)) continue;
     cell.removeAttribute("tabindex");
     return;

@@ -21,21 +21,21 @@ interface ShardLegendProps {
 
 export function ShardLegend({ scene, search, shards, isTight }: ShardLegendProps) {
   useStore(scene.store, (state) => state.version);
-  const isShort = isTight || shards > MAX_DETAILED_SHARDS;
+  const isBrief = isTight || shards > MAX_DETAILED_SHARDS;
   return (
-    <ul className="map-key large" aria-label="Shards on the map" data-short={isShort ? "" : undefined}>
+    <ul className="map-key large" aria-label="Shards on the map" data-short={isBrief ? "" : undefined}>
       {Array.from({ length: shards }, (_, shard) => {
-        const isAsked = search?.asked.includes(shard);
+        const isProbed = search?.asked.includes(shard);
         const colour = shardColour(shard);
-        const paint = isAsked === false ? {} : { background: colour, color: SHARD_TEXT_COLOUR };
+        const paint = isProbed === false ? {} : { background: colour, color: SHARD_TEXT_COLOUR };
         return (
-          <li key={shardName(shard)} className={isAsked === false ? "row quiet" : "row"}>
+          <li key={shardName(shard)} className={isProbed === false ? "row quiet" : "row"}>
             <span className="map-key-letter bold fixed" style={{ borderColor: colour, ...paint }}>
               {shardName(shard)}
             </span>{" "}
-            <span className={isShort ? "only-read" : "one-line"}>{describeShardCategories(scene.model, shard)}</span>{" "}
+            <span className={isBrief ? "only-read" : "one-line"}>{describeShardCategories(scene.model, shard)}</span>{" "}
             {search === undefined ? null : (
-              <span className={isAsked && !isShort ? "bold fixed" : "only-read"}>
+              <span className={isProbed && !isBrief ? "bold fixed" : "only-read"}>
                 {describeShardProbe(shard, search)}
               </span>
             )}

@@ -56,13 +56,13 @@ function scriptedQueryText({ scenario }: ViewState, { client, askedAt }: MergedA
 
 function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const [map, setMap] = useState<InteractiveMap>();
-  const look = useMemo(() => new ShardMapRenderer(scene), [scene]);
+  const renderer = useMemo(() => new ShardMapRenderer(scene), [scene]);
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
   const config = useView(({ sharded }) => sharded?.config);
   const isOwn = useView(isQueryMapped);
-  const isTold = useView((state) => selectLessonProgress(state) !== undefined);
-  const isScene = useView((state) => isTold && isSceneOnMap(state));
+  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  const isScene = useView((state) => isInLesson && isSceneOnMap(state));
   // The search would give away the answer to a question of a lesson.
   const isHidden = useView(hasOpenQuestion);
   const answer = useMappedSearch();
@@ -71,35 +71,46 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
     () => (answer === undefined || isHidden ? undefined : analyzeShardedSearch(answer, nprobe)),
     [answer, isHidden, nprobe],
   );
-  const isNear = config?.by === "nearness";
-  const toldWords = useView((state) => (isTold && search !== undefined ? scriptedQueryText(state, search.answer) : ""));
-  const hasKey = isScene && isNear;
-  const isFar = hasKey && search !== undefined && !probesOnlyRelevantShards(search);
-  const shown = useMemo(() => ({ search, isOwn, isNear, hasKey, isFar }), [search, isOwn, isNear, hasKey, isFar]);
-  useEffect(() => look.show(shown), [look, shown]);
+  const isBySimilarity = config?.by === "nearness";
+  const scriptedQuery = useView((state) =>
+    isInLesson && search !== undefined ? scriptedQueryText(state, search.answer) : "",
+  );
+  const hasKey = isScene && isBySimilarity;
+  const isZoomedOut = hasKey && search !== undefined && !probesOnlyRelevantShards(search);
+  const mapState = useMemo(
+    () => ({ search, isOwn, isNear: isBySimilarity, hasKey, isFar: isZoomedOut }),
+    [search, isOwn, isBySimilarity, hasKey, isZoomedOut],
+  );
+  useEffect(() => renderer.show(mapState), [renderer, mapState]);
   // Zoom in on a scripted search to show the items on both sides of a shard border. Stay zoomed out if it also queries
   // shards without any of its neighbours, since those would be out of view.
-  const { x, y } = (toldWords === "" || isFar ? undefined : look.middleOf(scene.model, shown)) ?? {};
+  const { x, y } = (scriptedQuery === "" || isZoomedOut ? undefined : renderer.middleOf(scene.model, mapState)) ?? {};
   useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
   const body = useRef<HTMLDivElement>(null);
   // A lesson's text is beside the map, whereas a presentation's is below it.
   const isNarrow = useMediaQuery(
     useView(({ isPresenting }) => (isPresenting ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
   );
-  const isTight = useColumnOverflow(body) || isNarrow;
-  const digits = isNear && !isTold ? "Keys 1 to 9 set how many shards a search queries." : "";
+  const isCramped = useColumnOverflow(body) || isNarrow;
+  const digits = isBySimilarity && !isInLesson ? "Keys 1 to 9 set how many shards a search queries." : "";
   return (
     <ClockedSection className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
       <div className="compact-bar">
         <CompactCluster />
         {isScene ? null : <CloseViewButton />}
       </div>
-      <div className="map-body" ref={body} data-scene={isScene ? (isTight ? "tight" : "wide") : undefined}>
-        <ShardMapHeader scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
-        <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
-        <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={isScene} />
+      <div className="map-body" ref={body} data-scene={isScene ? (isCramped ? "tight" : "wide") : undefined}>
+        <ShardMapHeader
+          scene={scene}
+          search={search}
+          isNear={isBySimilarity}
+          isTold={isInLesson}
+          toldWords={scriptedQuery}
+        />
+        <MapSurface scene={scene} look={renderer} map={map} onMap={setMap} digits={digits} key={String(isInLesson)} />
+        <NearestNames scene={scene} isOwn={isOwn} asked={(model) => renderer.asked(model, mapState)} isTold={isScene} />
         {isScene ? null : <MapToolbar scene={scene} map={map} />}
-        {isTold ? null : (
+        {isInLesson ? null : (
           <>
             <MapCommands />
             <div className="map-probe box pad-x-3" data-over="">
@@ -107,8 +118,8 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
             </div>
           </>
         )}
-        {hasKey ? <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isTight} /> : null}
-        <ShardMapFooter scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
+        {hasKey ? <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isCramped} /> : null}
+        <ShardMapFooter scene={scene} search={search} isNear={isBySimilarity} hasKey={hasKey} />
         <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
       </div>
     </ClockedSection>

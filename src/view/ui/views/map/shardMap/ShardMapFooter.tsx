@@ -21,21 +21,21 @@ export function ShardMapFooter({ scene, search, isNear, hasKey }: ShardMapFooter
   const { dimension } = scene.model;
   const hasLost = scene.model.standingsOf("all").includes(REPLICA_ITEM_STATES.indexOf("lost"));
   const isMissed = search?.nearest.some(({ fault }) => fault === "notAsked") === true;
-  const showsAsked = search !== undefined && !hasKey;
-  const known = [
+  const showsProbed = search !== undefined && !hasKey;
+  const allSigns = [
     ["border", "shard boundary", true],
-    ["asked", "asked", showsAsked],
-    ["unasked", "not queried", showsAsked],
+    ["asked", "asked", showsProbed],
+    ["unasked", "not queried", showsProbed],
     ["missed", "near, but not queried", isMissed],
   ] as const;
-  const signs = known.filter(([, , isUsed]) => isNear && isUsed);
+  const signs = allSigns.filter(([, , isUsed]) => isNear && isUsed);
   return (
     <div className="map-foot quiet" data-over="">
       {isNear || hasLost ? (
         <ul className="map-regions gap-4 line wrap" aria-label="Map legend">
-          {signs.map(([sign, words]) => (
-            <li key={sign} className="row" data-sign={sign}>
-              {words}
+          {signs.map(([symbol, text]) => (
+            <li key={symbol} className="row" data-sign={symbol}>
+              {text}
             </li>
           ))}
           {hasLost ? (

@@ -21,8 +21,8 @@ interface ShardMapHeaderProps {
 }
 
 /** The title before the first search. */
-function defaultTitle(isNear: boolean): readonly [string, string] {
-  return isNear
+function defaultTitle(isBySimilarity: boolean): readonly [string, string] {
+  return isBySimilarity
     ? ["Each shard covers one area.", "A search queries the nearest."]
     : ["Each shard spans the whole map.", "A search must query them all."];
 }
@@ -42,14 +42,14 @@ function LessonSearchSummary({ search, words }: { readonly search: ShardMapSearc
 
 export function ShardMapHeader({ scene, search, isNear, isTold, toldWords }: ShardMapHeaderProps) {
   const query = useView((state) => state.query);
-  const own = useView(isQueryMapped) ? query : undefined;
+  const mappedQuery = useView(isQueryMapped) ? query : undefined;
   const dropped = useStore(scene.store, (state) => state.dropped);
-  const isPlace = activeDroppedMarker({ query, dropped }) !== undefined;
+  const isDroppedPoint = activeDroppedMarker({ query, dropped }) !== undefined;
   const searcher = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;
-  const words = own && (isPlace ? "A point you picked on the map." : `“${own.label}”`);
+  const text = mappedQuery && (isDroppedPoint ? "A point you picked on the map." : `“${mappedQuery.label}”`);
   const title = search === undefined ? defaultTitle(isNear) : formatShardMapTitle(search);
   if (isTold && search !== undefined) return <LessonSearchSummary search={search} words={toldWords} />;
   if (isTold) return <h2 className="only-read">{title.join(" ")}</h2>;
-  const hint = query.problem ?? words ?? `${searcher}Your query is placed on the map too.`;
-  return <MapHeader title={title} hint={<MapHint scene={scene} words={hint} hasCross={own !== undefined} />} />;
+  const hint = query.problem ?? text ?? `${searcher}Your query is placed on the map too.`;
+  return <MapHeader title={title} hint={<MapHint scene={scene} words={hint} hasCross={mappedQuery !== undefined} />} />;
 }

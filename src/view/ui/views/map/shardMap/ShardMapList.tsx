@@ -13,7 +13,7 @@ import type { MapModel } from "../mapModel.ts";
 import type { MapScene } from "../mapScene.ts";
 import { searchFromMap } from "../searchFromMap.ts";
 
-const LOST = REPLICA_ITEM_STATES.indexOf("lost");
+const LOST_CODE = REPLICA_ITEM_STATES.indexOf("lost");
 const MAX_LISTED_LOST_ITEMS = 20;
 
 interface ShardItems {
@@ -22,14 +22,14 @@ interface ShardItems {
 }
 
 function itemsOf(model: MapModel, shards: number): readonly ShardItems[] {
-  const all = Array.from({ length: shards }, (): ShardItems => ({ held: 0, lost: [] }));
-  for (const [position, standing] of model.standingsOf("all").entries()) {
-    const items = all[model.shards?.[position] ?? 0];
-    if (standing === 0 || items === undefined) continue;
-    if (standing === LOST) items.lost.push(position);
+  const itemsByShard = Array.from({ length: shards }, (): ShardItems => ({ held: 0, lost: [] }));
+  for (const [position, code] of model.standingsOf("all").entries()) {
+    const items = itemsByShard[model.shards?.[position] ?? 0];
+    if (code === 0 || items === undefined) continue;
+    if (code === LOST_CODE) items.lost.push(position);
     else items.held += 1;
   }
-  return all;
+  return itemsByShard;
 }
 
 interface ItemRowProps {
@@ -41,12 +41,12 @@ interface ItemRowProps {
 function ItemRow({ scene, id, state }: ItemRowProps) {
   const { model } = scene;
   const position = model.positions.get(id);
-  const ask = () => {
+  const runSearch = () => {
     if (position !== undefined) searchFromMap(scene, { kind: "item", position });
   };
   return (
     <li>
-      <button type="button" className="map-item row wide ink fine round target pad-x-1" onClick={ask}>
+      <button type="button" className="map-item row wide ink fine round target pad-x-1" onClick={runSearch}>
         <span className="map-item-name one-line grow">{model.payloads[position ?? -1]?.name ?? id}</span>{" "}
         <span className="quiet">{state}</span>
       </button>
@@ -82,9 +82,14 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
               {search === undefined ? null : <span className="quiet">{describeShardProbe(shard, search)}</span>}
             </button>
             <ul className="pad-x-4">
-              {search?.nearest.map((near) =>
-                near.shard === shard ? (
-                  <ItemRow key={near.id} scene={scene} id={near.id} state={describeNeighbourResult(near, search)} />
+              {search?.nearest.map((neighbour) =>
+                neighbour.shard === shard ? (
+                  <ItemRow
+                    key={neighbour.id}
+                    scene={scene}
+                    id={neighbour.id}
+                    state={describeNeighbourResult(neighbour, search)}
+                  />
                 ) : null,
               )}
               {lost.slice(0, MAX_LISTED_LOST_ITEMS).map((position) => (

@@ -14,13 +14,13 @@ import { shardColour } from "./shardColours.ts";
 export const MIN_ITEMS_FOR_LABEL = 4;
 
 /** Colour strength for the fill of queried and other shards, and for the outline and points of the latter. */
-const TINT = { asked: 0.32, other: 0.06, otherLines: 0.55 } as const;
+const TINT_STRENGTH = { asked: 0.32, other: 0.06, otherLines: 0.55 } as const;
 const OUTLINE_WIDTH = { asked: 2.5, other: 1.25 } as const;
 /** Width in CSS pixels of the line where two regions meet. */
 const BORDER = { asked: 3, other: 1.25 } as const;
 /** Size of a letter that stands for an item, and least distance between two letters, in CSS pixels. */
-const LETTER = 13;
-const APART = 12;
+const LETTER_SIZE_PX = 13;
+const LETTER_SPACING_PX = 12;
 
 function fillDiscs(context: CanvasRenderingContext2D, points: readonly Point[], radius: number, colour: string): void {
   context.fillStyle = colour;
@@ -42,74 +42,74 @@ function paintLetters(
   points: readonly RegionPoint[],
   colour: string,
 ): void {
-  const apart = APART * colours.grow;
-  const letters = new Map<string, Point>();
-  const bare: Point[] = [];
-  context.font = `650 ${Math.round(LETTER * colours.grow)}px ${colours.font}`;
+  const minSpacing = LETTER_SPACING_PX * colours.grow;
+  const lettersByCell = new Map<string, Point>();
+  const unlettered: Point[] = [];
+  context.font = `650 ${Math.round(LETTER_SIZE_PX * colours.grow)}px ${colours.font}`;
   context.textAlign = "center";
   context.fillStyle = colour;
   for (const point of points) {
-    const [column, row] = [Math.floor(point.x / apart), Math.floor(point.y / apart)];
-    const near = [-1, 0, 1].flatMap((dx) =>
-      [-1, 0, 1].flatMap((dy) => letters.get(`${column + dx} ${row + dy}`) ?? []),
+    const [column, row] = [Math.floor(point.x / minSpacing), Math.floor(point.y / minSpacing)];
+    const nearbyLetters = [-1, 0, 1].flatMap((dx) =>
+      [-1, 0, 1].flatMap((dy) => lettersByCell.get(`${column + dx} ${row + dy}`) ?? []),
     );
-    if (near.some((other) => distance(other, point) < apart)) bare.push(point);
+    if (nearbyLetters.some((otherPoint) => distance(otherPoint, point) < minSpacing)) unlettered.push(point);
     else {
-      letters.set(`${column} ${row}`, point);
-      context.fillText(shardName(point.region), point.x, point.y + LETTER * 0.36 * colours.grow);
+      lettersByCell.set(`${column} ${row}`, point);
+      context.fillText(shardName(point.region), point.x, point.y + LETTER_SIZE_PX * 0.36 * colours.grow);
     }
   }
   context.textAlign = "left";
-  fillDiscs(context, bare, radius, colour);
+  fillDiscs(context, unlettered, radius, colour);
 }
 
 /** Hash sharding scatters every shard across the map, so each item is drawn as its shard's letter. */
 export function paintHashedShards(layer: BasePointLayer, points: readonly RegionPoint[]): void {
   const { context, reach } = layer;
-  const { line: shore, panel: ground, ink3: quiet } = layer.colours;
-  fillDiscs(context, points, reach, shore);
-  fillDiscs(context, points, reach - OUTLINE_WIDTH.other, ground);
-  paintLetters(layer, points, quiet);
+  const { line: outlineColour, panel: groundColour, ink3: mutedColour } = layer.colours;
+  fillDiscs(context, points, reach, outlineColour);
+  fillDiscs(context, points, reach - OUTLINE_WIDTH.other, groundColour);
+  paintLetters(layer, points, mutedColour);
 }
 
-/** Shards not in `asked` are pale with a thin outline. Without a search, all shards are drawn at full strength. */
+/** Shards not in `probedShards` are pale with a thin outline. Without a search, all shards are drawn at full strength. */
 export function paintShardRegions(
   layer: BasePointLayer,
   points: readonly RegionPoint[],
-  asked?: readonly number[],
+  probedShards?: readonly number[],
 ): void {
   const { context, colours, reach, radius } = layer;
   const outer = filterBorderPoints(points, reach);
-  const isOuter = new Set(outer);
+  const outerPoints = new Set(outer);
   const { borders, drawCells } = computeVoronoiRegions(outer, reach);
-  const isAsked = (shard: number) => asked?.includes(shard) ?? true;
-  const tinted = (shard: number, share: number) => interpolateRgb(colours.surface, shardColour(shard))(share);
-  const lineOf = (shard: number) => tinted(shard, isAsked(shard) ? 1 : TINT.otherLines);
+  const isProbed = (shard: number) => probedShards?.includes(shard) ?? true;
+  const tint = (shard: number, strength: number) => interpolateRgb(colours.surface, shardColour(shard))(strength);
+  const lineOf = (shard: number) => tint(shard, isProbed(shard) ? 1 : TINT_STRENGTH.otherLines);
   const shards = new Set(points.map(({ region }) => region));
   for (const shard of shards) {
-    const own = points.filter(({ region }) => region === shard);
+    const shardPoints = points.filter(({ region }) => region === shard);
     const cells = new Path2D();
     drawCells(shard, cells);
-    const inside = own.filter((point) => !isOuter.has(point));
-    const atBorders = own.filter((point) => isOuter.has(point));
+    const innerPoints = shardPoints.filter((point) => !outerPoints.has(point));
+    const borderPoints = shardPoints.filter((point) => outerPoints.has(point));
     const fill = (radius: number, colour: string) => {
-      fillDiscs(context, inside, radius, colour);
+      fillDiscs(context, innerPoints, radius, colour);
       context.save();
       context.clip(cells);
-      fillDiscs(context, atBorders, radius, colour);
+      fillDiscs(context, borderPoints, radius, colour);
       context.restore();
     };
-    const look = isAsked(shard) ? "asked" : "other";
+    const tintKey = isProbed(shard) ? "asked" : "other";
     fill(reach, lineOf(shard));
-    fill(reach - OUTLINE_WIDTH[look], tinted(shard, TINT[look]));
+    fill(reach - OUTLINE_WIDTH[tintKey], tint(shard, TINT_STRENGTH[tintKey]));
   }
   context.lineCap = "round";
-  for (const isStrong of [false, true]) {
+  for (const isEmphasised of [false, true]) {
     for (const { a, b, between } of borders) {
-      if (between.some(isAsked) !== isStrong) continue;
-      context.strokeStyle = isStrong ? colours.ink2 : colours.lineStrong;
+      if (between.some(isProbed) !== isEmphasised) continue;
+      context.strokeStyle = isEmphasised ? colours.ink2 : colours.lineStrong;
       // On a small map a thick border would hide the smallest pieces.
-      context.lineWidth = Math.min(reach / 8, BORDER[isStrong ? "asked" : "other"] * colours.grow);
+      context.lineWidth = Math.min(reach / 8, BORDER[isEmphasised ? "asked" : "other"] * colours.grow);
       context.beginPath();
       context.moveTo(a.x, a.y);
       context.lineTo(b.x, b.y);
@@ -117,13 +117,13 @@ export function paintShardRegions(
     }
   }
   // On a phone, the area around a point is too small for a letter.
-  const hasRoom = reach >= LETTER * colours.grow;
-  const pieces = hasRoom ? computeVoronoiRegions(points, reach).pieces : [];
-  const strays = new Set(pieces.filter(({ length }) => length < MIN_ITEMS_FOR_LABEL).flat());
+  const fitsLetters = reach >= LETTER_SIZE_PX * colours.grow;
+  const pieces = fitsLetters ? computeVoronoiRegions(points, reach).pieces : [];
+  const strayIndices = new Set(pieces.filter(({ length }) => length < MIN_ITEMS_FOR_LABEL).flat());
   for (const shard of shards) {
-    const discs = points.filter(({ region }, at) => region === shard && !strays.has(at));
+    const discs = points.filter(({ region }, index) => region === shard && !strayIndices.has(index));
     fillDiscs(context, discs, radius, lineOf(shard));
-    const alone = points.filter(({ region }, at) => region === shard && strays.has(at));
-    paintLetters(layer, alone, isAsked(shard) ? colours.ink : colours.ink3);
+    const strayPoints = points.filter(({ region }, index) => region === shard && strayIndices.has(index));
+    paintLetters(layer, strayPoints, isProbed(shard) ? colours.ink : colours.ink3);
   }
 }

@@ -34,7 +34,7 @@ export interface ShardMapState {
 /** Sizes in CSS pixels of the disc with a region's letter, and of its categories. Narrow maps show only the disc. */
 const LABEL_SIZES = { disc: 32, narrowDisc: 26, kinds: 17, gap: 8, leastWidth: 600 } as const;
 /** Size of a letter as a share of its disc. */
-const LETTER_SHARE = 0.66;
+const LETTER_SIZE_RATIO = 0.66;
 /** Radii of the two rings around a missed item, and the width of a ring, in CSS pixels. */
 const RINGS = { outer: 12, inner: 7, line: 2.4 } as const;
 
@@ -57,112 +57,124 @@ function discSize({ width, unit }: MapPaintContext): number {
   return unit * (width < LABEL_SIZES.leastWidth ? LABEL_SIZES.narrowDisc : LABEL_SIZES.disc);
 }
 
-/** The categories that have at least this `share` of the items at `positions`, the most frequent first. */
-function topCategories(model: MapModel, positions: readonly number[], share: number): readonly string[] {
+/** The categories that have at least this `minFraction` of the items at `positions`, the most frequent first. */
+function topCategories(model: MapModel, positions: readonly number[], minFraction: number): readonly string[] {
   const tally = new Map<string, number>();
   for (const position of positions) {
     const kind = categoryLabelAt(model, position);
     if (kind !== "") tally.set(kind, (tally.get(kind) ?? 0) + 1);
   }
   return [...tally]
-    .filter(([, count]) => count >= positions.length * share)
+    .filter(([, count]) => count >= positions.length * minFraction)
     .sort((a, b) => b[1] - a[1])
     .map(([kind]) => kind);
 }
 
 /** The two most frequent categories of a shard, as in "tents, jackets, …". */
 export function describeShardCategories(model: MapModel, shard: number): string {
-  const all = Array.from({ length: model.size }, (_, position) => position);
-  const own = all.filter((position) => model.shards?.[position] === shard);
-  const kinds = topCategories(model, own, 1 / 8);
+  const allPositions = Array.from({ length: model.size }, (_, position) => position);
+  const shardPositions = allPositions.filter((position) => model.shards?.[position] === shard);
+  const kinds = topCategories(model, shardPositions, 1 / 8);
   return (kinds.length > 2 ? [...kinds.slice(0, 2), "…"] : kinds).join(", ");
 }
 
 export class ShardMapRenderer implements MapRenderer {
   readonly names: AreaLabelStyle;
   readonly #scene: MapScene;
-  readonly #named = new Map<string, RegionName>();
-  #sharded: ShardMapState | undefined;
+  readonly #regionNames = new Map<string, RegionName>();
+  #state: ShardMapState | undefined;
 
   constructor(scene: MapScene) {
     this.#scene = scene;
     this.names = {
-      islandsOf: (model, points, reach) => this.#regionsOf(model, points, reach),
+      islandsOf: (model, points, regionRadius) => this.#regionsOf(model, points, regionRadius),
       sizeOf: (context, region) => {
         const kinds = this.#kindsBeside(region, context);
-        const more =
+        const extraWidth =
           kinds === ""
             ? 0
             : LABEL_SIZES.gap * context.unit + measureTextWidth(context, kinds, { size: LABEL_SIZES.kinds });
-        return { width: discSize(context) + more, height: discSize(context) };
+        return { width: discSize(context) + extraWidth, height: discSize(context) };
       },
       paint: (context, region, left) => this.#paintName(context, region, left),
       isNeeded: true,
-      keyOf: () => `${this.#sharded?.isNear} ${this.#sharded?.hasKey}`,
+      keyOf: () => `${this.#state?.isNear} ${this.#state?.hasKey}`,
     };
   }
 
-  show(sharded: ShardMapState): void {
-    this.#sharded = sharded;
+  show(state: ShardMapState): void {
+    this.#state = state;
     this.#scene.repaint();
   }
 
   points(model: MapModel): MapPoints {
     const points = model.pointsOf("all");
-    const sharded = this.#sharded;
-    if (sharded === undefined) return points;
-    const asked = sharded.search?.asked;
-    const paintHeld = (layer: BasePointLayer) => {
+    const state = this.#state;
+    if (state === undefined) return points;
+    const probedShards = state.search?.asked;
+    const paintNormalItems = (layer: BasePointLayer) => {
       const items = inRegions(model, layer.items);
-      if (sharded.isNear) paintShardRegions(layer, items, asked);
+      if (state.isNear) paintShardRegions(layer, items, probedShards);
       else paintHashedShards(layer, items);
     };
-    return { ...points, key: `${points.key} ${sharded.isNear} ${asked?.toSorted().join()}`, paintHeld };
+    return {
+      ...points,
+      key: `${points.key} ${state.isNear} ${probedShards?.toSorted().join()}`,
+      paintHeld: paintNormalItems,
+    };
   }
 
   /**
-   * The current search as the map shows it. React passes a `sharded` state that may be newer than the one of the last drawing.
+   * The current search as the map shows it. React passes a `state` that may be newer than the one of the last drawing.
    */
-  asked(model: MapModel, sharded: ShardMapState | undefined = this.#sharded): QueryOverlay | undefined {
+  asked(model: MapModel, state: ShardMapState | undefined = this.#state): QueryOverlay | undefined {
     const { store: mapStore, services } = this.#scene;
     const { dropped } = mapStore.getState();
     if (!model.isLaidOut || model.size === 0) return undefined;
     // While the query marker is dragged, highlight the nearest items on the 2D map.
     if (dropped !== undefined && dropped.vector === undefined) {
-      const near = nearestShownItems(model, "all", dropped, HIGHLIGHT_COUNT);
-      const lit = near.map((position) => ({ position, name: model.nameAt(position), note: "", tone: "ink" as const }));
-      return { cross: dropped, lit, isOfWords: false };
+      const nearest = nearestShownItems(model, "all", dropped, HIGHLIGHT_COUNT);
+      const highlights = nearest.map((position) => ({
+        position,
+        name: model.nameAt(position),
+        note: "",
+        tone: "ink" as const,
+      }));
+      return { cross: dropped, lit: highlights, isOfWords: false };
     }
-    const { search, isOwn = false, isNear = true, isFar = false } = sharded ?? {};
+    const { search, isOwn = false, isNear = true, isFar = false } = state ?? {};
     const { query } = services.store.getState();
-    const lit = (search?.nearest ?? []).flatMap((near): readonly HighlightedItem[] => {
-      const position = model.positions.get(near.id);
+    const highlights = (search?.nearest ?? []).flatMap((neighbour): readonly HighlightedItem[] => {
+      const position = model.positions.get(neighbour.id);
       if (position === undefined) return [];
-      const tone = near.fault === undefined || near.fault === "notAsked" ? "ink" : "amberText";
+      const tone = neighbour.fault === undefined || neighbour.fault === "notAsked" ? "ink" : "amberText";
       // Hash sharding has no regions, so add the shard's letter to the name.
-      const name = isNear ? model.nameAt(position) : `${model.nameAt(position)} (${shardName(near.shard)})`;
-      return [{ position, name, note: describeNeighbourFault(near), tone }];
+      const name = isNear ? model.nameAt(position) : `${model.nameAt(position)} (${shardName(neighbour.shard)})`;
+      return [{ position, name, note: describeNeighbourFault(neighbour), tone }];
     });
     const item = isOwn && query.itemId !== undefined ? model.positions.get(query.itemId) : undefined;
-    const placeOfItem = item === undefined ? undefined : itemCoordinates(model, item);
-    const own = isOwn && dropped?.vector === query.vector ? dropped : placeOfItem;
+    const itemPoint = item === undefined ? undefined : itemCoordinates(model, item);
+    const queryPoint = isOwn && dropped?.vector === query.vector ? dropped : itemPoint;
     // A text query has no position until its results arrive.
-    if (own === undefined && lit.length === 0) return undefined;
-    const cross = own ?? geometricMedian(lit.map(({ position }) => itemCoordinates(model, position)));
-    const named = isFar ? lit.filter(({ note }) => note !== "") : lit;
-    return { cross, lit: named, isOfWords: isOwn && query.text !== "" };
+    if (queryPoint === undefined && highlights.length === 0) return undefined;
+    const cross = queryPoint ?? geometricMedian(highlights.map(({ position }) => itemCoordinates(model, position)));
+    const labelledItems = isFar ? highlights.filter(({ note }) => note !== "") : highlights;
+    return { cross, lit: labelledItems, isOfWords: isOwn && query.text !== "" };
   }
 
   /**
    * Centres a close-up near the farthest neighbour, which lies across a shard border, so that its label fits on that
    * side.
    */
-  middleOf(model: MapModel, sharded: ShardMapState): Point | undefined {
-    const { cross, lit = [] } = this.asked(model, sharded) ?? {};
+  middleOf(model: MapModel, state: ShardMapState): Point | undefined {
+    const { cross, lit = [] } = this.asked(model, state) ?? {};
     if (cross === undefined) return undefined;
-    const places = lit.map(({ position }) => itemCoordinates(model, position));
-    const [far = cross] = places.sort((a, b) => distance(b, cross) - distance(a, cross));
-    return { x: cross.x + CLOSE_UP_BIAS.x * (far.x - cross.x), y: cross.y + CLOSE_UP_BIAS.y * (far.y - cross.y) };
+    const points = lit.map(({ position }) => itemCoordinates(model, position));
+    const [farthest = cross] = points.sort((a, b) => distance(b, cross) - distance(a, cross));
+    return {
+      x: cross.x + CLOSE_UP_BIAS.x * (farthest.x - cross.x),
+      y: cross.y + CLOSE_UP_BIAS.y * (farthest.y - cross.y),
+    };
   }
 
   /** A neighbour in a shard that was not queried gets a double ring, since it is neither stale nor lost. */
@@ -188,11 +200,11 @@ export class ShardMapRenderer implements MapRenderer {
 
   noteOf(model: MapModel, position: number): string {
     const shard = shardName(model.shards?.[position] ?? 0);
-    const standing = model.standingAt("all", position);
+    const itemState = model.standingAt("all", position);
     // An item can be deleted while the pointer is on it.
-    return standing === "held"
+    return itemState === "held"
       ? `is in ${shard}`
-      : standing === "lost"
+      : itemState === "lost"
         ? `was lost from ${shard}`
         : `is not in ${shard}`;
   }
@@ -201,52 +213,56 @@ export class ShardMapRenderer implements MapRenderer {
    * Names every large piece of a region, and at least the largest one of each region. The points of other pieces get an
    * empty text.
    */
-  #regionsOf(model: MapModel, points: readonly AreaPoint[], reach: number): readonly string[] {
-    this.#named.clear();
+  #regionsOf(model: MapModel, points: readonly AreaPoint[], regionRadius: number): readonly string[] {
+    this.#regionNames.clear();
     const names = points.map(() => "");
-    if (this.#sharded?.isNear !== true) return names;
+    if (this.#state?.isNear !== true) return names;
     const items = inRegions(model, points);
-    const seen = new Set<number>();
-    for (const [at, piece] of computeVoronoiRegions(items, reach).pieces.entries()) {
+    const namedShards = new Set<number>();
+    for (const [index, piece] of computeVoronoiRegions(items, regionRadius).pieces.entries()) {
       const shard = items[piece[0] ?? 0]?.region ?? 0;
-      if (piece.length < MIN_ITEMS_FOR_LABEL && seen.has(shard)) continue;
-      seen.add(shard);
-      const name = `${shard} ${at}`;
-      const positions = piece.flatMap((one) => points[one]?.position ?? []);
+      if (piece.length < MIN_ITEMS_FOR_LABEL && namedShards.has(shard)) continue;
+      namedShards.add(shard);
+      const name = `${shard} ${index}`;
+      const positions = piece.flatMap((pointIndex) => points[pointIndex]?.position ?? []);
       const kinds = topCategories(model, positions, 1 / 4).slice(0, 2);
-      this.#named.set(name, { shard, kinds: kinds.join(", ") });
-      for (const one of piece) names[one] = name;
+      this.#regionNames.set(name, { shard, kinds: kinds.join(", ") });
+      for (const pointIndex of piece) names[pointIndex] = name;
     }
     return names;
   }
 
   #kindsBeside(region: string, { width }: MapPaintContext): string {
-    return width < LABEL_SIZES.leastWidth || this.#sharded?.hasKey === true
+    return width < LABEL_SIZES.leastWidth || this.#state?.hasKey === true
       ? ""
-      : (this.#named.get(region)?.kinds ?? "");
+      : (this.#regionNames.get(region)?.kinds ?? "");
   }
 
   /** Draws the letter of a region on a disc, which is hollow if the search does not ask it, and its categories. */
   #paintName(context: MapPaintContext, region: string, { x, y }: Point): void {
     const { canvas, colours, unit } = context;
-    const shard = this.#named.get(region)?.shard ?? 0;
-    const isAsked = this.#sharded?.search?.asked.includes(shard) ?? true;
+    const shard = this.#regionNames.get(region)?.shard ?? 0;
+    const isProbed = this.#state?.search?.asked.includes(shard) ?? true;
     const size = discSize(context);
     const middle = { x: x + size / 2, y: y - BASELINE_RATIO * size + size / 2 };
     canvas.beginPath();
     canvas.arc(middle.x, middle.y, size / 2 - unit, 0, 2 * Math.PI);
-    canvas.fillStyle = isAsked ? shardColour(shard) : colours.surface;
+    canvas.fillStyle = isProbed ? shardColour(shard) : colours.surface;
     canvas.fill();
     canvas.strokeStyle = shardColour(shard);
     canvas.lineWidth = 2 * unit;
     canvas.stroke();
-    canvas.font = `750 ${Math.round(LETTER_SHARE * size)}px ${colours.font}`;
-    canvas.fillStyle = isAsked ? SHARD_TEXT_COLOUR : colours.ink3;
+    canvas.font = `750 ${Math.round(LETTER_SIZE_RATIO * size)}px ${colours.font}`;
+    canvas.fillStyle = isProbed ? SHARD_TEXT_COLOUR : colours.ink3;
     canvas.textAlign = "center";
-    canvas.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SHARE * size);
+    canvas.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SIZE_RATIO * size);
     canvas.textAlign = "left";
     const left = { x: x + size + LABEL_SIZES.gap * unit, y: middle.y + 0.36 * LABEL_SIZES.kinds * unit };
-    const type = { size: LABEL_SIZES.kinds, weight: isAsked ? 600 : 450, colour: isAsked ? colours.ink : colours.ink3 };
+    const type = {
+      size: LABEL_SIZES.kinds,
+      weight: isProbed ? 600 : 450,
+      colour: isProbed ? colours.ink : colours.ink3,
+    };
     paintText(context, this.#kindsBeside(region, context), left, type);
   }
 }

@@ -19,23 +19,24 @@ export function isQueryMapped(state: ViewState): boolean {
 function useThrottledSearch(): MergedAnswer | undefined {
   const latest = useDisplayedSearch();
   const isChanging = useView((state) => state.playing && selectUserSearch(state) === undefined);
-  const [held, setHeld] = useState(latest);
-  const since = useRef(performance.now());
-  const isHeld = isChanging && held !== undefined && latest !== undefined && held.endedAt <= latest.endedAt;
+  const [heldSearch, setHeldSearch] = useState(latest);
+  const heldSince = useRef(performance.now());
+  const isHolding =
+    isChanging && heldSearch !== undefined && latest !== undefined && heldSearch.endedAt <= latest.endedAt;
   useEffect(() => {
-    if (latest === held) return undefined;
+    if (latest === heldSearch) return undefined;
     const hold = (): void => {
-      since.current = performance.now();
-      setHeld(latest);
+      heldSince.current = performance.now();
+      setHeldSearch(latest);
     };
-    const timer = setTimeout(hold, isHeld ? since.current + MIN_DISPLAY_MS - performance.now() : 0);
+    const timer = setTimeout(hold, isHolding ? heldSince.current + MIN_DISPLAY_MS - performance.now() : 0);
     return () => clearTimeout(timer);
-  }, [latest, held, isHeld]);
-  return isHeld ? held : latest;
+  }, [latest, heldSearch, isHolding]);
+  return isHolding ? heldSearch : latest;
 }
 
 export function useMappedSearch(): MergedAnswer | undefined {
-  const sent = useThrottledSearch();
+  const sentSearch = useThrottledSearch();
   const preview = useView(selectShardPreview);
-  return useView((state) => isQueryMapped(state) && selectSentQuery(state) === undefined) ? preview : sent;
+  return useView((state) => isQueryMapped(state) && selectSentQuery(state) === undefined) ? preview : sentSearch;
 }

@@ -22,7 +22,7 @@ const MAX_UNCROWDED_MEMBERS = 5;
 /** Screen readers get these words from the member's button. */
 function Caption({ member: { kind, name, shape, role, term, faults } }: { readonly member: ClusterMember }): ReactNode {
   // A clock's error takes too many words, so it has only its icon.
-  const fault = faults.find((one) => one.kind !== "clock");
+  const fault = faults.find((candidate) => candidate.kind !== "clock");
   return (
     <p className="compact-caption" aria-hidden="true">
       {fault === undefined ? null : <span className="warning strong">{fault.words}</span>}{" "}

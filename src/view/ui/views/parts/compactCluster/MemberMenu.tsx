@@ -16,11 +16,11 @@ import type { ClusterMember } from "./clusterMembers.ts";
 function buildMenu({ id, kind }: ClusterMember, state: ViewState, frame: Frame | undefined): readonly MenuGroup[] {
   const { sharded, replicas } = state;
   if (!isReplica(id)) {
-    const linked = isShardOverview(state) ? [] : replicas.map(({ replicaId }) => replicaId);
-    return frame?.controller === undefined ? [] : buildControllerMenu(frame.controller, state, linked);
+    const linkedIds = isShardOverview(state) ? [] : replicas.map(({ replicaId }) => replicaId);
+    return frame?.controller === undefined ? [] : buildControllerMenu(frame.controller, state, linkedIds);
   }
   if (kind === "replica" || sharded === undefined) return buildReplicaMenu(id, state, frame);
-  const machine = summarizeMachines(sharded).find((one) => one.id === id);
+  const machine = summarizeMachines(sharded).find((candidate) => candidate.id === id);
   // Only the shard grid can preview a machine's departure.
   const context = { isHealable: sharded.cuts.length > 0, canLeave: false, warning: rollingRestartWarning(sharded) };
   return machine === undefined ? [] : buildMachineMenu(machine, context);

@@ -5,32 +5,39 @@ import type { ClusterMember } from "./clusterMembers.ts";
 type Side = readonly ClusterMember[];
 
 /** No message passes between the replicas of two sides. Members keep their order as far as the sides allow. */
-export function divideIntoSides(members: Side, cuts: readonly DisconnectedLink[]): readonly Side[] {
-  if (cuts.length === 0) return [members];
-  const isCut = (a: ClusterMember, b: ClusterMember): boolean =>
-    cuts.some(({ from, to }) => from === a.id && to === b.id);
+export function divideIntoSides(members: Side, blockedLinks: readonly DisconnectedLink[]): readonly Side[] {
+  if (blockedLinks.length === 0) return [members];
+  const isBlocked = (a: ClusterMember, b: ClusterMember): boolean =>
+    blockedLinks.some(({ from, to }) => from === a.id && to === b.id);
   const touches = (member: ClusterMember, side: Side): boolean =>
-    side.some((other) => !isCut(member, other) || !isCut(other, member));
+    side.some((otherMember) => !isBlocked(member, otherMember) || !isBlocked(otherMember, member));
   let sides: Side[] = [];
   for (const member of members) {
-    const touched = sides.filter((side) => touches(member, side));
+    const touchedSides = sides.filter((side) => touches(member, side));
     // The controller passes nothing on, so it does not join the sides that it reaches.
-    const joined = member.kind === "controller" ? touched.slice(-1) : touched;
-    const merged = members.filter((other) => other === member || joined.some((side) => side.includes(other)));
-    sides = joined.length === 0 ? [...sides, merged] : sides.map((side) => (side === joined[0] ? merged : side));
-    sides = sides.filter((side) => !joined.includes(side));
+    const joinedSides = member.kind === "controller" ? touchedSides.slice(-1) : touchedSides;
+    const merged = members.filter(
+      (otherMember) => otherMember === member || joinedSides.some((side) => side.includes(otherMember)),
+    );
+    sides =
+      joinedSides.length === 0 ? [...sides, merged] : sides.map((side) => (side === joinedSides[0] ? merged : side));
+    sides = sides.filter((side) => !joinedSides.includes(side));
   }
-  const formatNames = (some: Side): string => some.map(({ name }) => name).join(", ");
+  const formatNames = (group: Side): string => group.map(({ name }) => name).join(", ");
   return sides.map((side) =>
     side.map((member) => {
-      const unreachable = side.filter((other) => isCut(member, other));
-      const beyond = members.filter((other) => !side.includes(other) && !isCut(member, other));
+      const unreachable = side.filter((otherMember) => isBlocked(member, otherMember));
+      const reachableOutsiders = members.filter(
+        (otherMember) => !side.includes(otherMember) && !isBlocked(member, otherMember),
+      );
       const notes = [
         ...(unreachable.length > 0 ? [`cut to ${formatNames(unreachable)}`] : []),
-        ...(beyond.length > 0 && member.kind === "controller" ? [`reaches ${formatNames(beyond)}`] : []),
+        ...(reachableOutsiders.length > 0 && member.kind === "controller"
+          ? [`reaches ${formatNames(reachableOutsiders)}`]
+          : []),
       ];
       if (member.shape === "dead") return member;
-      return { ...member, faults: [...member.faults, ...notes.map((words) => ({ words }))] };
+      return { ...member, faults: [...member.faults, ...notes.map((label) => ({ words: label }))] };
     }),
   );
 }

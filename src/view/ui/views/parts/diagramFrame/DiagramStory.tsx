@@ -12,17 +12,17 @@ interface DiagramStoryProps extends ShownStory {
 }
 
 export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
-  const shown = useCurrentStory(story);
-  usePublishStory(shown);
+  const shownStory = useCurrentStory(story);
+  usePublishStory(shownStory);
   return (
     <section
       className="diagram-story column"
       aria-label="What happens"
-      data-withheld={shown === story ? undefined : ""}
+      data-withheld={shownStory === story ? undefined : ""}
     >
       <div className="diagram-story-text fixed">
-        <h2 className="diagram-story-title bold balanced unringed">{shown.sentence}</h2>
-        <p className="quiet">{shown.reason}</p>
+        <h2 className="diagram-story-title bold balanced unringed">{shownStory.sentence}</h2>
+        <p className="quiet">{shownStory.reason}</p>
       </div>
       {story.question === undefined ? null : <p className="diagram-story-question strong">{story.question}</p>}
       {children}

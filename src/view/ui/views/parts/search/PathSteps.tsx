@@ -17,18 +17,18 @@ export function explainMissingPath(name: string, isAlive: boolean): string {
 }
 
 export function PathSteps({ steps }: Pick<SearchPath, "steps">): ReactNode {
-  const hidden = steps.length - MAX_LISTED_STEPS;
+  const hiddenCount = steps.length - MAX_LISTED_STEPS;
   return (
     <>
       <ol className="points">
-        {steps.slice(0, MAX_LISTED_STEPS).map(({ layer, id, score, isDead }, at) => (
-          <li key={at}>
+        {steps.slice(0, MAX_LISTED_STEPS).map(({ layer, id, score, isDead }, index) => (
+          <li key={index}>
             Layer {layer}: <code>{id}</code> {score.toFixed(3)}
             {isDead ? ", deleted or replaced (used only for routing)" : ""}
           </li>
         ))}
       </ol>
-      {hidden > 0 ? <p className="note">And {hidden} more.</p> : null}
+      {hiddenCount > 0 ? <p className="note">And {hiddenCount} more.</p> : null}
     </>
   );
 }

@@ -48,40 +48,47 @@ export function MarkBox({ mark, text }: { readonly mark: SearchMark; readonly te
 
 /** Marks an item whose relative rank changed, because of a different version or an approximate search. */
 export function MovedArrow({ down }: { readonly down: boolean }) {
-  const Sign = down ? ArrowDown : ArrowUp;
-  return <Sign className="ink" size={12} strokeWidth={3} aria-hidden="true" />;
+  const Icon = down ? ArrowDown : ArrowUp;
+  return <Icon className="ink" size={12} strokeWidth={3} aria-hidden="true" />;
 }
 
 /** The thin arrow of an item that moved only because something above it is missing or should not be there. */
 export function ShiftedArrow({ down }: { readonly down: boolean }) {
-  const Sign = down ? ChevronDown : ChevronUp;
-  return <Sign className="faint" size={10} strokeWidth={2.5} aria-hidden="true" />;
+  const Icon = down ? ChevronDown : ChevronUp;
+  return <Icon className="faint" size={10} strokeWidth={2.5} aria-hidden="true" />;
 }
 
 function explainMarks(marks: readonly SearchMark[], isReembedding: boolean): readonly string[] {
-  const why = isReembedding
+  const skipReason = isReembedding
     ? "The embedding model is changing. Items embedded by the other model are still stored, and will be found once they are re-embedded."
     : "Items that the index misses are still stored. A broader search finds more of them; waiting does not help.";
-  const skipped = marks.includes("skipped") ? [why] : [];
-  const displaced = marks.includes("displaced")
+  const skippedNotes = marks.includes("skipped") ? [skipReason] : [];
+  const displacedNotes = marks.includes("displaced")
     ? ["Displaced items are still stored. Stale or deleted items have taken their place."]
     : [];
-  const unconfirmed = marks.includes("unconfirmed")
+  const unconfirmedNotes = marks.includes("unconfirmed")
     ? [
         "Unacknowledged items are not errors: this replica is ahead, with writes that may or may not be acknowledged later.",
       ]
     : [];
-  const outdated = marks.includes("outdated") ? ["Recall counts only results with the correct version."] : [];
+  const outdatedNotes = marks.includes("outdated") ? ["Recall counts only results with the correct version."] : [];
   const unsearchable = marks.includes("unsearchable")
     ? ["A write that is not yet searchable has already reached the replica, and takes effect at its next refresh."]
     : [];
-  return [...describeRecovery(marks), ...unsearchable, ...unconfirmed, ...outdated, ...displaced, ...skipped];
+  return [
+    ...describeRecovery(marks),
+    ...unsearchable,
+    ...unconfirmedNotes,
+    ...outdatedNotes,
+    ...displacedNotes,
+    ...skippedNotes,
+  ];
 }
 
 function describeRecovery(marks: readonly SearchMark[]): readonly string[] {
-  const heals = marks.some((mark) => mark === "missing" || mark === "outdated" || mark === "ghost");
+  const willCatchUp = marks.some((mark) => mark === "missing" || mark === "outdated" || mark === "ghost");
   return [
-    ...(heals ? ["Missing, stale and deleted results are corrected once the replica catches up."] : []),
+    ...(willCatchUp ? ["Missing, stale and deleted results are corrected once the replica catches up."] : []),
     ...(marks.includes("atRisk")
       ? ["A write at risk is due to be rolled back, so catching up will not restore it."]
       : []),
@@ -90,10 +97,10 @@ function describeRecovery(marks: readonly SearchMark[]): readonly string[] {
 }
 
 /** A sentence for a table without marks, on how many of the replicas gave the true answer. */
-function describeAgreement(answering: number, asked: number): string {
-  if (answering === 0) return "No results: all replicas are down.";
-  return answering < asked
-    ? `Every running replica returns the correct results (${answering} of ${asked} replicas).`
+function describeAgreement(answeringCount: number, askedCount: number): string {
+  if (answeringCount === 0) return "No results: all replicas are down.";
+  return answeringCount < askedCount
+    ? `Every running replica returns the correct results (${answeringCount} of ${askedCount} replicas).`
     : "Every replica returns the correct results.";
 }
 

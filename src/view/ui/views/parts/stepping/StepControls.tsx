@@ -41,12 +41,12 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
   const [showsAll, setShowsAll] = useState(false);
   const hasChoice = useView((state) => hasItem && offersAllSteps(state)) || showsAll;
   const subject: StepSubject = hasItem && !showsAll ? "item" : "cluster";
-  const isOfItem = subject === "item";
+  const followsItem = subject === "item";
   const services = useServices();
   const isPlaying = useView(({ playing }) => playing);
-  const isAtEnd = useView((state) => (isOfItem ? hasNoNextStep(state) : state.stepped?.isAtEnd));
+  const isAtEnd = useView((state) => (followsItem ? hasNoNextStep(state) : state.stepped?.isAtEnd));
   const canGoBack = useView(({ followed, virtualNow }) =>
-    isOfItem ? (followed?.stepCount ?? 0) > (followed?.isAtStep ? 1 : 0) : virtualNow > 0,
+    followsItem ? (followed?.stepCount ?? 0) > (followed?.isAtStep ? 1 : 0) : virtualNow > 0,
   );
   const playPause = useAction("playPause");
   const next = useRef<HTMLButtonElement>(null);
@@ -55,7 +55,7 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
       <p className={isAtEnd ? "note" : "only-read"} role="status">
         {isAtEnd ? `There is no further step within ${formatDuration(NEXT_STEP_HORIZON)}.` : ""}
       </p>
-      {isOfItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}
+      {followsItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}
       {hasChoice ? (
         <p className="note">
           {showsAll ? "Next step shows everything. " : "Next step skips votes. "}

@@ -5,7 +5,7 @@ import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { ProductStatus } from "../../../../../store/search/recommendations.ts";
 import { formatProductCategory, formatProductSubtitle, ProductTile } from "./ProductTile.tsx";
 
-const standingText: Readonly<Record<ProductStatus, string>> = {
+const STATUS_TEXT: Readonly<Record<ProductStatus, string>> = {
   known: "",
   deleted: "This item was deleted.",
   unconfirmed: "No write of this item has been acknowledged yet.",
@@ -32,7 +32,7 @@ export function ProductSummary({ item, unpriced, standing = "known" }: ProductSu
         <h3 className="large">{payload.name}</h3>
         <p className="strong">{unpriced ?? (payload.kind === "row" ? "" : formatProductSubtitle(payload))}</p>
       </div>
-      {standing === "known" ? null : <p className="small warning whole-row">{standingText[standing]}</p>}
+      {standing === "known" ? null : <p className="small warning whole-row">{STATUS_TEXT[standing]}</p>}
       {payload.kind === "product" ? <p className="small quiet whole-row">{payload.description}</p> : null}
       {payload.kind === "row" ? (
         <p className="whole-row breaks">

@@ -18,8 +18,8 @@ function initials(name: string): string {
 
 /** The letters for a tile. For names that are only numbers ("17", "row-31"), the last digits. */
 export function tileText({ kind, name }: ItemPayload): string {
-  const word = kind === "row" && !/\s/.test(name.trim()) ? name.trim() : "";
-  const number = /(?<!\d)\d+$/.exec(word)?.[0];
+  const singleWord = kind === "row" && !/\s/.test(name.trim()) ? name.trim() : "";
+  const number = /(?<!\d)\d+$/.exec(singleWord)?.[0];
   return number === undefined ? initials(name) : number.slice(-DIGITS);
 }
 

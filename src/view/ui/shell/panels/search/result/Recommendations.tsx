@@ -29,18 +29,18 @@ const markText: Readonly<Record<RecommendationMark, string>> = {
 
 function describeCardMark({ item, mark, truth }: RecommendationCard): string | undefined {
   if (mark === undefined) return undefined;
-  const [shown, now] = [
+  const [shownValue, now] = [
     formatProductSubtitle(item.payload),
     truth === undefined ? undefined : formatProductSubtitle(truth.payload),
   ];
-  const isChanged = mark === "outdated" && now !== undefined && now !== shown;
+  const isChanged = mark === "outdated" && now !== undefined && now !== shownValue;
   return isChanged ? `${markText[mark]}; the latest version says ${now}` : markText[mark];
 }
 
 function Card({ card }: { readonly card: RecommendationCard }) {
   const { store } = useServices();
   const { item, mark } = card;
-  const words = describeCardMark(card);
+  const text = describeCardMark(card);
   const isLost = mark === "newerLost" || mark === "deleteLost";
   const Name = mark === "ghost" ? "del" : "span";
   return (
@@ -54,7 +54,7 @@ function Card({ card }: { readonly card: RecommendationCard }) {
         <ProductTile payload={item.payload} />
         <Name className="strong breaks">{item.payload.name}</Name>
         <span className="quiet breaks">{formatProductSubtitle(item.payload)}</span>
-        {words === undefined ? null : <span className={isLost ? "lost whole-row" : "warning whole-row"}>{words}</span>}
+        {text === undefined ? null : <span className={isLost ? "lost whole-row" : "warning whole-row"}>{text}</span>}
       </button>
     </li>
   );
@@ -98,18 +98,18 @@ export function Recommendations({ itemId, comparison, asked, replica }: Recommen
   const k = useView((state) => state.config?.workload.k ?? 5);
   const now =
     replica === undefined ? NO_RECOMMENDATIONS : buildRecommendations(comparison, replica.replicaId, itemId, k);
-  const waits = replica !== undefined && asked !== undefined && asked.waits !== "no";
-  const list = waits ? toPendingRecommendations(now) : now;
+  const mustWait = replica !== undefined && asked !== undefined && asked.waits !== "no";
+  const list = mustWait ? toPendingRecommendations(now) : now;
   const [sentence, reason] =
-    replica === undefined || waits ? [asked?.reason] : [explainRecommendations(list, replica), asked?.reason];
+    replica === undefined || mustWait ? [asked?.reason] : [explainRecommendations(list, replica), asked?.reason];
   const { state, cards } = list;
-  const Sign = STATE_ICONS[state];
+  const Icon = STATE_ICONS[state];
   const name = state === "waits" && asked?.waits === "perhaps" ? "May have to wait" : stateNames[state];
   return (
     <section aria-labelledby="recommendations">
       <h3 id="recommendations">You might also like</h3>
       <p className={state === "wrong" ? "line baseline pad-y-1 warning" : "line baseline pad-y-1"}>
-        <Sign className="sign" size={16} aria-hidden="true" />
+        <Icon className="sign" size={16} aria-hidden="true" />
         <span>
           {/* Screen readers announce only the state, because the numbers in the sentence change all the time. */}
           <b role="status">{name}.</b> {sentence}

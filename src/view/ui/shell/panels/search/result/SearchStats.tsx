@@ -11,10 +11,10 @@ import { useView } from "../../../../shared/hooks/appContext.ts";
 export function SearchCounters({ figures }: { readonly figures: readonly (readonly [name: string, value: number])[] }) {
   return (
     <dl className="line wrap apart">
-      {figures.map(([name, value], at) => (
+      {figures.map(([name, value], index) => (
         <div key={name} className="column upwards">
           <dt className="small quiet">{name}</dt>
-          <dd className={at > 0 && value > 0 ? "large bold warning" : "large bold"}>{formatCount(value)}</dd>
+          <dd className={index > 0 && value > 0 ? "large bold warning" : "large bold"}>{formatCount(value)}</dd>
         </div>
       ))}
     </dl>
@@ -24,9 +24,11 @@ export function SearchCounters({ figures }: { readonly figures: readonly (readon
 /** The numbers of right, wrong and empty answers so far, with the kinds of faults. */
 export function SearchStats() {
   const customers = useView((state) => state.customers);
-  const unanswered = useView(({ requests }) => (requests === undefined ? 0 : countUnsuccessful(requests.searches)));
+  const unansweredCount = useView(({ requests }) =>
+    requests === undefined ? 0 : countUnsuccessful(requests.searches),
+  );
   const now = useView((state) => state.virtualNow);
-  const isPart = useView(({ sharded }) => sharded !== undefined);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (customers === undefined) return null;
   const { right, wrong, empty, lastRightAt, missing, outdated, ghost, skipped } = customers;
   const kinds = [
@@ -37,12 +39,12 @@ export function SearchStats() {
   ].filter((kind) => kind !== "");
   return (
     <section aria-labelledby="search-counts">
-      <h3 id="search-counts">{isPart ? "This shard’s responses so far" : "All searches so far"}</h3>
+      <h3 id="search-counts">{isSharded ? "This shard’s responses so far" : "All searches so far"}</h3>
       <SearchCounters
         figures={[
           ["correct", right],
           ["wrong", wrong],
-          ["empty or no response", empty + unanswered],
+          ["empty or no response", empty + unansweredCount],
         ]}
       />
       {kinds.length === 0 ? null : <p className="note">Wrong: {kinds.join(", ")}.</p>}

@@ -54,7 +54,7 @@ export function VectorFigure({ query, rows }: VectorFigureProps): ReactNode {
           </p>
           <Bars bars={queryBars} baseline={layout.baseline} />
         </li>
-        {rows.map(({ role, name, flag, vector, place }, at) => (
+        {rows.map(({ role, name, flag, vector, place }, index) => (
           <li key={role} className="column line-above" data-vector={role}>
             <p className="line apart">
               <span className="breaks">
@@ -69,7 +69,7 @@ export function VectorFigure({ query, rows }: VectorFigureProps): ReactNode {
                 {place && `, ${place}`}
               </span>
             </p>
-            <Bars bars={otherBars[at] ?? []} baseline={layout.baseline} queryBars={queryBars} />
+            <Bars bars={otherBars[index] ?? []} baseline={layout.baseline} queryBars={queryBars} />
           </li>
         ))}
       </ul>

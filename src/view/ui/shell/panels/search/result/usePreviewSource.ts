@@ -21,12 +21,17 @@ export interface PreviewSource {
 export function usePreviewSource(): PreviewSource {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => (canPreviewClient(state) ? state.clients.length : 0));
-  const chosen = useView(({ search }) => search.replicaId ?? search.clientId);
+  const chosenSource = useView(({ search }) => search.replicaId ?? search.clientId);
   const choices: readonly Address[] = [...clientIds(clients), ...replicas.map(({ replicaId }) => replicaId)];
-  const source = choices.find((known) => known === chosen) ?? choices[0];
-  const asked = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
-  const replicaId: ReplicaId | undefined = source === undefined || !isReplica(source) ? asked?.replicaId : source;
-  return { choices, source, asked, replica: replicas.find((known) => known.replicaId === replicaId) };
+  const source = choices.find((candidate) => candidate === chosenSource) ?? choices[0];
+  const prediction = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
+  const replicaId: ReplicaId | undefined = source === undefined || !isReplica(source) ? prediction?.replicaId : source;
+  return {
+    choices,
+    source,
+    asked: prediction,
+    replica: replicas.find((candidate) => candidate.replicaId === replicaId),
+  };
 }
 
 /** Replaces the own answer of a client's replica with the answer that it would return, which may be a merged one. */
@@ -36,9 +41,9 @@ export function useClientComparison(
 ): SearchComparison | undefined {
   const { config, replicas, cuts } = useView(useShallow(({ config, replicas, cuts }) => ({ config, replicas, cuts })));
   if (comparison === undefined || config === undefined || server === undefined) return comparison;
-  const returned = getAnswerViaReplica(comparison, { config, replicas, cuts }, server);
-  const answers = comparison.answers.map((own) =>
-    own.replicaId === server && returned ? { ...returned, replicaId: server } : own,
+  const returnedAnswer = getAnswerViaReplica(comparison, { config, replicas, cuts }, server);
+  const answers = comparison.answers.map((answer) =>
+    answer.replicaId === server && returnedAnswer ? { ...returnedAnswer, replicaId: server } : answer,
   );
   return { ...comparison, answers };
 }

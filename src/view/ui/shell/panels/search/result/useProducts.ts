@@ -19,15 +19,16 @@ export interface ProductList extends ItemList {
 /** Imported vectors can be too many to list, so their list has only the page's item. */
 export function useProducts(): ProductList {
   const dataset = useView(selectDataset);
-  const wanted = useView((state) => state.search.item);
+  const requestedItem = useView((state) => state.search.item);
   const receipts = useView((state) => state.receipts);
-  const { items: listed, problem, refresh } = useItems(!isImportedDataset(dataset));
+  const { items: listedItems, problem, refresh } = useItems(!isImportedDataset(dataset));
   const items = useMemo(
-    () => (isImportedDataset(dataset) ? importedItemOrFirst(dataset, wanted?.id, receipts) : listed),
-    [dataset, wanted, receipts, listed],
+    () => (isImportedDataset(dataset) ? importedItemOrFirst(dataset, requestedItem?.id, receipts) : listedItems),
+    [dataset, requestedItem, receipts, listedItems],
   );
   // The chosen product stays, even if it was deleted or is not confirmed yet.
-  const first = useMemo(() => items.toSorted((one, other) => (one.id < other.id ? -1 : 1))[0], [items]);
-  const product = wanted === undefined ? first : (items.find(({ id }) => id === wanted.id) ?? wanted);
+  const first = useMemo(() => items.toSorted((a, b) => (a.id < b.id ? -1 : 1))[0], [items]);
+  const product =
+    requestedItem === undefined ? first : (items.find(({ id }) => id === requestedItem.id) ?? requestedItem);
   return { items: items.slice(0, MAX_LISTED_PRODUCTS), product, problem, refresh };
 }

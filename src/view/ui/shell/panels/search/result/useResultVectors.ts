@@ -29,8 +29,13 @@ function findResult<Found extends Result>(item: Item, results: readonly Found[])
 }
 
 function findInPreview(source: Listing["source"], item: Item, results: readonly Item[]): Listing {
-  const listed = findResult(item, results);
-  return { source, item: listed ?? item, rank: listed && results.indexOf(listed) + 1, resultCount: results.length };
+  const listedItem = findResult(item, results);
+  return {
+    source,
+    item: listedItem ?? item,
+    rank: listedItem && results.indexOf(listedItem) + 1,
+    resultCount: results.length,
+  };
 }
 
 function findInSent(
@@ -44,9 +49,9 @@ function findInSent(
 }
 
 function selectShardListing(state: ViewState, item: Item): Listing | undefined {
-  const sent = selectSentQuery(state);
-  if (sent !== undefined) {
-    const { answer } = sent;
+  const sentQuery = selectSentQuery(state);
+  if (sentQuery !== undefined) {
+    const { answer } = sentQuery;
     const hasArrived = answer !== undefined && answer.endedAt <= state.virtualNow;
     return hasArrived ? findInSent(item, answer.neighbours) : findInPreview("unanswered", item, []);
   }
@@ -56,10 +61,10 @@ function selectShardListing(state: ViewState, item: Item): Listing | undefined {
 
 function selectListing(state: ViewState, item: Item, preview: PreviewContext | undefined): Listing | undefined {
   if (isShardOverview(state)) return selectShardListing(state, item);
-  const sent = selectSentSearch(state);
-  if (sent !== undefined) {
-    const hits = sent.neighbours.map((hit) => ({ ...hit, version: hit.item?.version }));
-    return sent.outcome === "pending" ? findInPreview("unanswered", item, []) : findInSent(item, hits);
+  const sentSearch = selectSentSearch(state);
+  if (sentSearch !== undefined) {
+    const hits = sentSearch.neighbours.map((hit) => ({ ...hit, version: hit.item?.version }));
+    return sentSearch.outcome === "pending" ? findInPreview("unanswered", item, []) : findInSent(item, hits);
   }
   if (preview === undefined) return undefined;
   const { answer, mergedCount, replicaId } = preview;
@@ -74,7 +79,7 @@ export function useResultVectors(item: Item | undefined): RunQueryResult<ListedV
   const query = useView((state) => state.query.vector);
   const preview = useSearchPreview((state) => state.answeredQuery.vector === query);
   const listing = useEqualView((state) => item && selectListing(state, item, preview));
-  const ask = useCallback(
+  const fetchVectors = useCallback(
     async (session: ClusterSession) => {
       if (query === undefined || listing === undefined) return undefined;
       return {
@@ -84,6 +89,6 @@ export function useResultVectors(item: Item | undefined): RunQueryResult<ListedV
     },
     [query, listing],
   );
-  const result = useRunQuery(ask, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
+  const result = useRunQuery(fetchVectors, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
   return result.answer === undefined || result.answer.listing.item.id === item?.id ? result : {};
 }
