@@ -127,7 +127,7 @@ export function createExplainButton(label: string, { at, sequence }: ClusterEven
   return { label, action: { kind: "why", question: { kind: "fact", at, sequence } } };
 }
 
-/** Asks how a write was lost, with a button that explains the `lossEvent` event. */
+/** Asks how a write was lost, with a button that explains `lossEvent`. */
 export function suggestExplainingLoss(lossEvent: ClusterEvent): StorySuggestion {
   return { question: "How could that happen?", step: createExplainButton("Explain the loss", lossEvent) };
 }

@@ -79,7 +79,7 @@ const CLUSTER_COMMAND_OFFSET_PX = 8;
 /** A lost message must not end this close to another lifeline, or that replica would appear to have rejected it. */
 const LIFELINE_CLEARANCE_PX = 10;
 
-/** Returns the fraction of a lost message's arrow to draw: `drawnFraction`, shortened if it would end near another lifeline. */
+/** Shortens the `drawnFraction` of a lost message's arrow if it would end near another lifeline. */
 function shortenToAvoidLines(lines: Iterable<number>, a: number, b: number, drawnFraction: number): number {
   const end = Math.abs(b - a) * drawnFraction;
   for (const line of lines) {

@@ -84,7 +84,7 @@ export function withLabels(links: readonly DrawnLink[], { distant, taken }: Dist
 /** Fits a rate such as "120/s". */
 const RATE_LABEL_SIZE = { width: 48, height: 20 };
 
-/** Selects the links whose rate label overlaps neither a label in `labelledLinks` nor the rate of an earlier link in `busyLinks`. */
+/** Selects the `busyLinks` whose rate overlaps neither a label of `labelledLinks` nor an earlier link's rate. */
 export function selectReadableRates<Link extends LabelledLink>(
   busyLinks: readonly Link[],
   labelledLinks: readonly LabelledLink[],

@@ -130,7 +130,7 @@ export function linkLabel(state: LinkState): string {
   return [slow, lossText].filter((part) => part !== "").join(", ");
 }
 
-/** The state of a link in words, for screen readers. `forwardLabel` and `backwardLabel` name the senders of the two directions. */
+/** The state of a link in words, for screen readers. The labels name the senders of the two directions. */
 export function describeLinkState(state: LinkState, forwardLabel: string, backwardLabel: string): string {
   const phrases: string[] = [];
   if (state.walled) phrases.push("blocked by the partition");

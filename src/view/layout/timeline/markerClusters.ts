@@ -9,7 +9,7 @@ export interface MarkCluster<Mark> {
 
 /**
  * Groups time-ordered markers. A group's `chief` is its lowest-ranked marker, and chiefs are at least `maxGap`
- * microseconds apart. A marker that `continuesCluster` a group joins it from any distance.
+ * microseconds apart. A marker for which `continuesCluster` holds joins a group from any distance.
  */
 export function clusterMarks<Mark extends { readonly at: number }>(
   marks: readonly Mark[],

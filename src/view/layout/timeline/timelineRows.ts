@@ -69,7 +69,7 @@ export function fitsChosenLanes(size: AxisSize): boolean {
   return size === "full" || size === "stacked";
 }
 
-/** Markers, leaders, outages, the `chosenLanes` lanes and the ruler. Text is `growth` times as large as usual. */
+/** Markers, leaders, outages, the `chosenLanes` and the ruler. Text is `growth` times as large as usual. */
 export function layoutAxisRows(size: AxisSize, chosenLanes: readonly LaneName[], growth = 1): AxisRows {
   const heights = ROW_HEIGHTS[size];
   const scaleHeight = (height: number) => Math.floor(height * growth);

@@ -23,7 +23,7 @@ import {
 } from "./captionPhrases.ts";
 import { nameVersion } from "./versionText.ts";
 
-/** Why some of the replicas `targetIds` get nothing from any of the `sources`. */
+/** Why some of the `targetIds` get nothing from any of the `sources`. */
 function describeUnreachable(
   { replicas, health }: CaptionContext,
   targetIds: readonly ReplicaId[],

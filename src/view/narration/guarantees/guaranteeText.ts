@@ -111,7 +111,7 @@ function explainNotGuaranteed(reason: string): string {
     : `not guaranteed because ${exemptionReason}`;
 }
 
-/** Names the first allowed anomaly with its count, and says how many `otherCount` there are. */
+/** Names the first allowed anomaly with its count, and the number of other anomalies. */
 function summarizeAnomalies({ name, count, withdrawnBy }: Verdict, otherCount: number): GuaranteeSummary {
   const countSuffix = count > 1 ? `, ${formatCount(count)} times` : "";
   const othersSuffix = otherCount === 0 ? "" : `, and ${otherCount} more`;

@@ -54,7 +54,7 @@ function countLargestGroup(replicas: Replicas, blockedLinks: BlockedLinks): numb
   return Math.max(0, ...replicas.filter(isResponsive).map((origin) => countReachable(origin, replicas, blockedLinks)));
 }
 
-/** Without a leader: true if a change has to wait for the `silentReplicas` voters. */
+/** Without a leader: true if a change has to wait for the `silentReplicas`. */
 function waitsForSilent(
   config: ClusterConfig,
   voters: Replicas,

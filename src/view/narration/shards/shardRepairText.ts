@@ -59,7 +59,7 @@ function describeUpcomingRepairs({ missing, rebuilds }: ShardedClusterFrame, rep
 }
 
 /**
- * Describes the risk while the machines `unavailableMachines` are unavailable but all shards accept writes. Undefined if repair is
+ * Describes the risk while `unavailableMachines` are away but all shards accept writes. Undefined if repair is
  * disabled.
  */
 export function describeUnderReplication(
@@ -100,7 +100,7 @@ export interface RepairForecast {
   readonly isComplete: boolean;
 }
 
-/** Predicts the repairs if the machines `failingMachines` failed. Undefined if repair is disabled. */
+/** Predicts the repairs if `failingMachines` failed. Undefined if repair is disabled. */
 export function predictRepairs(
   sharded: ShardedClusterFrame,
   config: RunConfig,

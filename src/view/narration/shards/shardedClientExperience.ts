@@ -12,7 +12,7 @@ import { pickBestRecoveryButton } from "./shardedStoryButtons.ts";
 /** A machine that is busy for this share of the time has no capacity left to shorten its queue. */
 const SATURATED_BUSY_FRACTION = 0.9;
 
-/** Considers the shard `onlyShard`, or else the whole cluster. */
+/** Considers `onlyShard`, or else the whole cluster. */
 export function assessShardedExperience(
   context: ShardedStoryContext,
   run: RunConfig,

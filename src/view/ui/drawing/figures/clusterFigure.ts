@@ -112,7 +112,7 @@ export class ClusterFigure {
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
   /**
-   * Replaces the content of `surface`. Without the lazily loaded `lazyFeatures`, only a leader-based cluster can
+   * Replaces the content of `surface`. Without `lazyFeatures`, only a leader-based cluster can
    * be drawn, and without its controller, non-voters, regions, partitions and quorum arc.
    */
   constructor(surface: HTMLElement, canvas: HTMLCanvasElement, lazyFeatures?: typeof LAZY_STAGE_FEATURES) {

@@ -17,7 +17,7 @@ export class FigureSet<Layout, Figure extends { readonly remove: () => void }> {
     return this.#figures.get(key);
   }
 
-  /** Calls `position` with the figure for each place, and removes all other figures. */
+  /** Calls `position` with the figure for each layout, and removes all other figures. */
   placeAll(layouts: readonly Layout[], position: (figure: Figure, layout: Layout) => void): void {
     const left = new Set(this.#figures.keys());
     for (const layout of layouts) {

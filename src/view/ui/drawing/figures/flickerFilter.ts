@@ -10,7 +10,7 @@ const MIN_DURATION_MS = 140;
 export class FlickerFilter {
   #trueSince: number | undefined;
 
-  /** True if the state `isTrue` now and has lasted long enough. `realNow` is the real time in milliseconds. */
+  /** True if the state holds now (`isTrue`) and has lasted long enough. `realNow` is the real time in milliseconds. */
   isSettled(isTrue: boolean, realNow: number, isSlowMotion: boolean): boolean {
     if (!isTrue) {
       this.#trueSince = undefined;

@@ -10,7 +10,7 @@ export function recordEarlyInput(key: string): void {
   root.dataset.pressed = /^[a-z]$/.test(pressed) && /^\d$/.test(key) ? pressed + key : key;
 }
 
-/** Returns and clears the buffered input if `accepts` accepts it. Otherwise leaves it for another handler. */
+/** Returns and clears the buffered input if `accepts` returns true for it. Otherwise leaves it for another handler. */
 export function takeEarlyInput(accepts: (input: string) => boolean): string | undefined {
   const root = document.documentElement;
   const { pressed } = root.dataset;

@@ -36,7 +36,7 @@ export class LaneCache {
   }
 }
 
-/** Shifts the image left by `shift` device pixels, leaving the right edge transparent. */
+/** Moves the image left by `shift` device pixels, leaving the right edge transparent. */
 function move(context: CanvasRenderingContext2D, shift: number): void {
   context.save();
   context.setTransform(1, 0, 0, 1, 0, 0);

@@ -21,7 +21,7 @@ export function keepGeneralReasons({ wrong = [] }: SceneQuestion): readonly Gues
   return left.length === 0 ? undefined : left;
 }
 
-/** The explanations after the choice at the index `index` was removed. Those for later choices move up by one. */
+/** The explanations after the choice at `index` was removed. Those for later choices move up by one. */
 export function removeReasonsForChoice(
   { wrong = [] }: SceneQuestion,
   index: number,

@@ -231,7 +231,7 @@ function LecturerWindow({ asked }: { readonly asked: string }) {
   );
 }
 
-/** Renders the lecturer's window into `container`. `lectureId` is the lecture id from the URL. */
+/** Renders the lecturer's window into `container`. `lectureId` comes from the URL. */
 export function mountLecturerWindow(container: HTMLElement, lectureId: string): void {
   createRoot(container).render(<LecturerWindow asked={lectureId} />);
 }

@@ -77,7 +77,7 @@ export function watchPuzzleAttempts(
   };
 }
 
-/** Removes the move at index `moveIndex` and all later moves, and rewinds to the time of that move. */
+/** Removes the move at `moveIndex` and all later moves, and rewinds to the time of that move. */
 export async function takeBackMove(services: AppServices, scenario: LoadedPuzzle, moveIndex: number): Promise<void> {
   await notifyOnError(services, async () => {
     const { inputs } = await services.session.inputs();

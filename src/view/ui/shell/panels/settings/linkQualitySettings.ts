@@ -67,7 +67,7 @@ function withPart(model: LatencyModel, partIndex: number, changed: Partial<Mixtu
   return { ...model, parts: model.parts.map((part, index) => (index === partIndex ? { ...part, ...changed } : part)) };
 }
 
-/** Selects the component of a mixture at index `partIndex`. */
+/** Selects the component of a mixture at `partIndex`. */
 export function mixturePartLens(mixtureLens: LatencyLens, partIndex: number): LatencyLens {
   return {
     get: (quality) => mixturePartAt(mixtureLens.get(quality), partIndex)?.model ?? mixtureLens.get(quality),

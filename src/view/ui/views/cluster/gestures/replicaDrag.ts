@@ -56,7 +56,7 @@ function startDrag({ replicas, size }: StageLayout, element: Element, pointerSta
   return { replicaId: from.replicaId, pressed: pointerStart, from, others: centroid(otherReplicas), stepLength };
 }
 
-/** Converts the pointer's position to a distance, given the replica's distance `initialDistance` the drag. */
+/** Converts the pointer's position to a distance, given the replica's `initialDistance` before the drag. */
 function dragStateAt(
   { replicaId, pressed, from, others, stepLength }: DragStart,
   initialDistance: Micros,

@@ -57,7 +57,7 @@ function discSize({ width, unit }: MapPaintContext): number {
   return unit * (width < LABEL_SIZES.leastWidth ? LABEL_SIZES.narrowDisc : LABEL_SIZES.disc);
 }
 
-/** The categories that have at least this `minFraction` of the items at `positions`, the most frequent first. */
+/** The categories that have at least `minFraction` of the items at `positions`, the most frequent first. */
 function topCategories(model: MapModel, positions: readonly number[], minFraction: number): readonly string[] {
   const tally = new Map<string, number>();
   for (const position of positions) {
