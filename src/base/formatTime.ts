@@ -22,3 +22,24 @@ export function formatTime(time: number, decimals: number): string {
 export function formatClock(time: number): string {
   return formatTime(time, 3);
 }
+
+/**
+ * A duration in microseconds: "20 µs", "0.4 ms", "26 ms", "4.2 s", "53 min", "1.5 h", "6.5 days". Each unit is chosen
+ * after rounding, so that 999.7 ms is "1 s".
+ */
+export function formatDuration(duration: number): string {
+  if (duration > 0 && Math.round(duration) < 100) return `${Math.round(duration)} µs`;
+  const ms = duration / 1_000;
+  if (Math.round(ms) < 1_000) return `${ms < 10 ? roundToTenth(ms) : Math.round(ms)} ms`;
+  const totalSeconds = roundToTenth(ms / 1_000);
+  // Users set whole minutes, so show "5 min" rather than "300 s".
+  if (totalSeconds < 600 && totalSeconds % 60 !== 0) return `${totalSeconds} s`;
+  const minutes = Math.round(totalSeconds / 60);
+  if (minutes < 60) return `${minutes} min`;
+  const hours = roundToTenth(minutes / 60);
+  return hours < 48 ? `${hours} h` : `${roundToTenth(hours / 24)} days`;
+}
+
+function roundToTenth(value: number): number {
+  return Math.round(value * 10) / 10;
+}

@@ -1,6 +1,7 @@
 // Judges the stories of a cluster with a controller by the model's state, and by what the run does afterwards.
 
 import { present } from "../../src/base/assert.ts";
+import { formatDuration } from "../../src/base/formatTime.ts";
 import { type Address, CONTROLLER, nameOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
@@ -10,7 +11,6 @@ import { silenceLimitOf } from "../../src/model/protocol/config/effectiveConfig.
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { findSkipTarget } from "../../src/view/store/controller/countdowns.ts";
-import { formatDuration } from "../../src/view/store/format.ts";
 
 const NAMES = "(r\\d+(?:(?:, | and )r\\d+)*)";
 const parseNames = (text = ""): readonly ReplicaId[] =>

@@ -1,12 +1,12 @@
 /** Checks narration about distant replicas against the cluster's state and its recorded write latencies. */
 import { present } from "../../src/base/assert.ts";
+import { formatDuration } from "../../src/base/formatTime.ts";
 import type { ReplicaId } from "../../src/base/ids.ts";
 import { nextBelow, type RngState } from "../../src/base/rng.ts";
 import { millis } from "../../src/base/units.ts";
 import { currentHomeReplica } from "../../src/model/cluster/membership.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
-import { formatDuration } from "../../src/view/store/format.ts";
 import {
   type ClusterOracle,
   parseFirstReplicaId,

@@ -1,6 +1,7 @@
 /** Checks the sentences about backlogs, and about faults that leave the cluster working. */
 
 import { present } from "../../src/base/assert.ts";
+import { formatDuration } from "../../src/base/formatTime.ts";
 import { type Address, isClient, nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../src/base/units.ts";
@@ -10,7 +11,6 @@ import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
 import { localClock } from "../../src/model/replica/state.ts";
-import { formatDuration } from "../../src/view/store/format.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
 

@@ -1,32 +1,12 @@
 /** Formats numbers and lists for sentences, panels and names. */
 
 import { formatList } from "../../base/formatText.ts";
+import { formatDuration } from "../../base/formatTime.ts";
 import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { type Micros, toMillis, toSeconds } from "../../base/units.ts";
 import { shownName } from "../names/shownNames.ts";
 
 export { formatCount, formatList, formatPercent } from "../../base/formatText.ts";
-
-/**
- * A duration in microseconds: "20 µs", "0.4 ms", "26 ms", "4.2 s", "53 min", "1.5 h", "6.5 days". Each unit is chosen
- * after rounding, so that 999.7 ms is "1 s".
- */
-export function formatDuration(duration: number): string {
-  if (duration > 0 && Math.round(duration) < 100) return `${Math.round(duration)} µs`;
-  const ms = duration / 1_000;
-  if (Math.round(ms) < 1_000) return `${ms < 10 ? roundToTenth(ms) : Math.round(ms)} ms`;
-  const seconds = roundToTenth(ms / 1_000);
-  // Users set whole minutes, so show "5 min" rather than "300 s".
-  if (seconds < 600 && seconds % 60 !== 0) return `${seconds} s`;
-  const minutes = Math.round(seconds / 60);
-  if (minutes < 60) return `${minutes} min`;
-  const hours = roundToTenth(minutes / 60);
-  return hours < 48 ? `${hours} h` : `${roundToTenth(hours / 24)} days`;
-}
-
-function roundToTenth(value: number): number {
-  return Math.round(value * 10) / 10;
-}
 
 /** Two durations, with their unit only once if they share it: "150 to 300 ms", "500 ms to 1 s". */
 export function formatDurationRange(low: Micros, high: Micros, separator = " to "): string {
@@ -39,7 +19,7 @@ export function formatDurationRange(low: Micros, high: Micros, separator = " to 
 /** A latency between two places. It keeps one decimal below 100 ms: "70.5 ms". */
 export function formatLatency(time: Micros): string {
   const ms = toMillis(time);
-  return ms >= 10 && ms < 100 ? `${roundToTenth(ms)} ms` : formatDuration(time);
+  return ms >= 10 && ms < 100 ? `${Number(ms.toFixed(1))} ms` : formatDuration(time);
 }
 
 /** A duration in whole seconds, for the display of progress: "0 s", "42 s", "12 min". */

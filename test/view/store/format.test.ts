@@ -1,9 +1,9 @@
 // Formatting durations and times, from under a millisecond to a week.
 
 import { describe, expect, it } from "vitest";
-import { formatClock } from "../../../src/base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../src/base/formatTime.ts";
 import { micros, millis, seconds } from "../../../src/base/units.ts";
-import { formatDuration, formatDurationRange, formatElapsed } from "../../../src/view/store/format.ts";
+import { formatDurationRange, formatElapsed } from "../../../src/view/store/format.ts";
 
 describe("a duration", () => {
   it.each([

@@ -1,10 +1,11 @@
 /** Derives a link's faults from the network settings and partitions, and chooses its line style and label. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { type Address, isClient } from "../../../base/ids.ts";
 import { after, later, type Micros, micros, ZERO } from "../../../base/units.ts";
 import { type LinkQuality, linkQualityOverride, type NetworkConfig } from "../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { longestLatency, meanLatency, scaledLatency } from "../../../model/protocol/network/latency.ts";
-import { formatDuration } from "../../store/format.ts";
 import { partitionGroupIndex } from "../faults/partitionGroups.ts";
 
 interface DirectionState {

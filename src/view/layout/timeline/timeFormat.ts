@@ -1,6 +1,6 @@
 /** Formats playback speeds for the timeline. */
 
-import { formatDuration } from "../../store/format.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 
 /** A playback speed: "1/20×", "1×", "1/2.5×", "100×". */
 export function formatRate(rate: number): string {

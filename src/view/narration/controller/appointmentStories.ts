@@ -1,10 +1,10 @@
 /** Stories for the time in which a cluster with a controller has no working leader. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { allowsUncleanElection, silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import { explainLostMajority } from "../../store/controller/controllerStatusText.ts";
-import { formatDuration } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";

@@ -1,11 +1,11 @@
 /** The buttons that skip a wait or repair the controller, with or without shards. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import { between, type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller/controller.ts";
 import { conditionOf, listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
 import type { Wait } from "../../store/controller/countdowns.ts";
-import { formatDuration } from "../../store/format.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryButton } from "../storyTypes.ts";
 

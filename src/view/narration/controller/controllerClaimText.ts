@@ -1,8 +1,9 @@
 /** Describes the steps of a "Why?" explanation that occur only in a cluster with a controller. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { ControllerStatement } from "../../../model/protocol/controller/controllerChronicle.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatDuration, formatNames } from "../../store/format.ts";
+import { formatNames } from "../../store/format.ts";
 
 function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
   if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;

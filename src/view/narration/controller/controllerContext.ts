@@ -1,5 +1,6 @@
 /** The input to the stories of an unsharded cluster with a controller, and the phrases and suggestions that they share. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
 import { toSeconds } from "../../../base/units.ts";
 import { silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
@@ -7,7 +8,7 @@ import type { ControllerConfig, ControllerFrame, Countdown } from "../../../mode
 import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
 import { shownName } from "../../names/shownNames.ts";
 import type { Wait } from "../../store/controller/countdowns.ts";
-import { formatDuration, formatNames } from "../../store/format.ts";
+import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { offerNormalSpeed } from "../faults/slowdownStories.ts";

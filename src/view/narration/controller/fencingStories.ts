@@ -1,11 +1,11 @@
 /** Stories about a leader that has lost contact with the controller, or that the controller has replaced. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
 import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumSizes.ts";
 import { describeControllerFault, explainLostMajority } from "../../store/controller/controllerStatusText.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import {
   canAcknowledgeWrites,

@@ -1,6 +1,7 @@
 /** Stories about the in-sync set of a leader that is in contact with the controller: waiting, shrinking and rejoining. */
 
 import { capitalize } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import {
   minFollowersOf,
@@ -9,7 +10,6 @@ import {
 } from "../../../model/protocol/config/effectiveConfig.ts";
 import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
-import { formatDuration } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { findReachableReplicas, findStoringReplicas, isReachableByClient, isResponsive } from "../clusterHealth.ts";

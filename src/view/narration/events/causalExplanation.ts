@@ -4,11 +4,12 @@
  */
 
 import { capitalize } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
 import type { Claim, Explanation, Reason } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatAddress, formatDuration, formatList, formatNames } from "../../store/format.ts";
+import { formatAddress, formatList, formatNames } from "../../store/format.ts";
 import { referBackToStatement } from "../controller/controllerClaimText.ts";
 import { formatItem, formatItemName, getWrittenName } from "../itemNames.ts";
 import { formatChronologicalExplanation, isChronologicalExplanation } from "./chronologicalExplanation.ts";

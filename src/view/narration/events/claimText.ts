@@ -1,11 +1,12 @@
 /** Describes each step (claim) of a "Why?" explanation. `causalExplanation.ts` joins the steps into a paragraph. */
 
 import { plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleMessage, Claim, LossReason } from "../../../model/protocol/events/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/network/messages.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatAddress, formatDuration, formatNames } from "../../store/format.ts";
+import { formatAddress, formatNames } from "../../store/format.ts";
 import { describeControllerStatement } from "../controller/controllerClaimText.ts";
 import { formatItem } from "../itemNames.ts";
 import { describeLeaderlessClaim, isLeaderlessClaim } from "../leaderless/leaderlessClaimText.ts";

@@ -1,7 +1,7 @@
 /** Describes commands from the user, the script and random fault injection, for the event feed and screen readers. */
 
 import { capitalize, plural } from "../../../base/formatText.ts";
-import { formatClock } from "../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../base/formatTime.ts";
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Command, RandomFaultPlan, UserCommand } from "../../../model/protocol/commands.ts";
@@ -18,14 +18,7 @@ import { longestLatency, shortestLatency } from "../../../model/protocol/network
 import type { Routing } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { describeFault, type FaultContext } from "../../store/faults/faultDisplay.ts";
-import {
-  formatAddress,
-  formatDuration,
-  formatDurationRange,
-  formatList,
-  formatNames,
-  formatPercent,
-} from "../../store/format.ts";
+import { formatAddress, formatDurationRange, formatList, formatNames, formatPercent } from "../../store/format.ts";
 import { describeMembershipCommand, describeOperatorCommand } from "../../store/membership/membershipText.ts";
 import { describeBackupCommand } from "../backups/backupText.ts";
 import { formatItem, getWrittenName, type ItemNameContext } from "../itemNames.ts";

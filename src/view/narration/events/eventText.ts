@@ -1,7 +1,7 @@
 /** Describes simulation events for the feed, the timeline and screen readers, and ranks them by importance. */
 
 import { plural } from "../../../base/formatText.ts";
-import { formatClock } from "../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../base/formatTime.ts";
 import {
   type ClientEvent,
   type ClusterEvent,
@@ -13,7 +13,7 @@ import type { Version, WriteOperation } from "../../../model/protocol/item.ts";
 import type { MetadataEvent } from "../../../model/protocol/leaderless/metadata.ts";
 import { nameAsOf, shownName, withShownNames } from "../../names/shownNames.ts";
 import { labelMember } from "../../store/controller/controllerStatusText.ts";
-import { formatCount, formatDuration, formatNames } from "../../store/format.ts";
+import { formatCount, formatNames } from "../../store/format.ts";
 import {
   describeMembers,
   describeMembershipEvent,

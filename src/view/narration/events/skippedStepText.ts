@@ -1,9 +1,10 @@
 /** Describes a scripted command that was skipped because the user had already overridden its setting. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { Setting, SettingPart, SkippedScriptStep } from "../../../model/protocol/commands.ts";
 import type { LinkQuality, SearchIndexConfig } from "../../../model/protocol/config/config.ts";
 import { partsOf } from "../../../model/protocol/config/settingParts.ts";
-import { formatAddress, formatCount, formatDuration, formatList, formatPercent } from "../../store/format.ts";
+import { formatAddress, formatCount, formatList, formatPercent } from "../../store/format.ts";
 import { describeLeaderlessSettings } from "../leaderless/leaderlessSettingsText.ts";
 import { describeOverloadSetting } from "../overload/overloadSettingsText.ts";
 import {

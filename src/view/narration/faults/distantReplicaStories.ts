@@ -3,9 +3,9 @@
  */
 
 import { capitalize } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../../store/runState.ts";
 import { assessClusterHealth, canAcknowledgeWrites } from "../clusterHealth.ts";
 import { canAllCoordinateWrites } from "../leaderless/leaderlessAvailability.ts";

@@ -1,11 +1,11 @@
 /** Names the user's last fault when no other story does, and says why the cluster still works. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { between, type Micros, seconds } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { FaultKind } from "../../../model/protocol/faults/faultTable.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { hasBacklog } from "../replication/backlogStories.ts";
 import { createIsolateButton } from "../storyButtons.ts";

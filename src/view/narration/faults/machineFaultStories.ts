@@ -1,9 +1,9 @@
 /** Stories about faults of a disk, a clock or a process that leave the cluster working. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { countRequiredAcks } from "../clusterHealth.ts";
 import { canAllCoordinateWrites } from "../leaderless/leaderlessAvailability.ts";

@@ -1,10 +1,11 @@
 /** The messages of clients, and those with which replicas coordinate a client's quorum read. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, ReadPolicy } from "../../../model/protocol/config/config.ts";
 import { forwardsSearches, metadataOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { partsOfRequest } from "../../../model/protocol/replication/log.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { Field, MessageContext, MessageKinds } from "./messageKind.ts";
 import { showRole } from "./raftMessages.ts";
 import { formatMembers, formatPosition, formatRecord, VERSION_COLUMNS } from "./recordText.ts";

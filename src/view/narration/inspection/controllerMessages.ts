@@ -1,7 +1,8 @@
 /** The messages between the replicas and the controller. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { AssignmentRequest, ControllerMessage } from "../../../model/protocol/controller/controller.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { MessageKinds } from "./messageKind.ts";
 import { formatInstant, formatMembers, formatPosition } from "./recordText.ts";
 

@@ -1,12 +1,13 @@
 /** Describes any message from one table, for the inspector and for the labels on the stage. */
 import { capitalize } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { isReplica } from "../../../base/ids.ts";
 import { between, micros } from "../../../base/units.ts";
 import type { Inspection, MessageIdentity } from "../../../model/protocol/inspection/inspection.ts";
 import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatAddress, formatDuration } from "../../store/format.ts";
+import { formatAddress } from "../../store/format.ts";
 import { CLIENT_MESSAGES } from "./clientMessages.ts";
 import { CONTROLLER_MESSAGES } from "./controllerMessages.ts";
 import { LEADERLESS_MESSAGES } from "./leaderlessMessages.ts";

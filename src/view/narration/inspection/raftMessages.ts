@@ -1,7 +1,8 @@
 /** The messages of elections and log replication. The rules restate `model/replica`. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { VoteRefusal } from "../../../model/protocol/network/messages.ts";
-import { formatDuration } from "../../store/format.ts";
 import { findNextIndex } from "../../store/replication/nextIndex.ts";
 import type { Field, MessageContext, MessageKinds } from "./messageKind.ts";
 import { ENTRY_COLUMNS, formatMembers, VERSION_COLUMNS } from "./recordText.ts";

@@ -1,11 +1,11 @@
 /** Describes a replica's state, under the names of the Raft paper where it has them. */
 import { plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { between, type Micros, NEVER } from "../../../base/units.ts";
 import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { InspectedReplica, Inspection } from "../../../model/protocol/inspection/inspection.ts";
 import type { ReplicaStatus, Role } from "../../../model/protocol/replication/step.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatDuration } from "../../store/format.ts";
 import { findNextIndex } from "../../store/replication/nextIndex.ts";
 import {
   type Cell,

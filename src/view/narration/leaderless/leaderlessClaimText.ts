@@ -1,12 +1,12 @@
 /** Describes each step (claim) of a "Why?" explanation in a leaderless cluster. */
 
 import { plural } from "../../../base/formatText.ts";
-import { formatClock } from "../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../base/formatTime.ts";
 import { type Micros, micros, millis } from "../../../base/units.ts";
 import type { Claim } from "../../../model/protocol/events/chronicle.ts";
 import type { LeaderlessClaim, Remedy } from "../../../model/protocol/leaderless/leaderlessChronicle.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatCount, formatDuration, formatList, formatNames } from "../../store/format.ts";
+import { formatCount, formatList, formatNames } from "../../store/format.ts";
 import { formatItem, type ItemNameContext } from "../itemNames.ts";
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;

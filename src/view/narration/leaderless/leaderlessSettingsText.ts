@@ -1,9 +1,11 @@
 /** Describes the settings of a leaderless cluster. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../model/protocol/leaderless/leaderless.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 
 /** Says which of two concurrent writes survives under each rule. */
 export const CONFLICT_RULE_TEXT: Readonly<Record<ConflictRule, string>> = {

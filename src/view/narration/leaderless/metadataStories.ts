@@ -1,8 +1,10 @@
 /** Stories and sentences about the metadata of a leaderless cluster, with or without shards. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { type Address, isReplica } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import { labelMember } from "../../store/controller/controllerStatusText.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import type { ClusterHealth } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import { createKillButton } from "../storyButtons.ts";

@@ -1,7 +1,8 @@
 /** Describes the settings for retries, load balancing and queues. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { ZERO } from "../../../base/units.ts";
 import type { OverloadCommand, RetryOptions } from "../../../model/protocol/overload/overload.ts";
-import { formatDuration } from "../../store/format.ts";
 
 function describeBudget(tokensPerAnswer: number): string {
   if (tokensPerAnswer === 0) return "a few retries in total";

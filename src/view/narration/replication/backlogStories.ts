@@ -1,8 +1,8 @@
 /** The backlog of a slow replica: what a search there misses, and how the replica catches up at normal speed. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf, slotOf } from "../../../base/ids.ts";
 import { micros, seconds } from "../../../base/units.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { createIsolateButton } from "../storyButtons.ts";
 import { type StoryContext, suggestWaiting } from "../storyContext.ts";

@@ -1,7 +1,9 @@
 /** Counts the elections that have failed since the last leader, and explains a split vote. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { micros } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
-import { formatCount, formatDuration } from "../../store/format.ts";
+import { formatCount } from "../../store/format.ts";
 import { canWinElection } from "../clusterHealth.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";

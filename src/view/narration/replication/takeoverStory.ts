@@ -1,7 +1,8 @@
 /** The story while a new leader refuses writes, whether it was elected or appointed. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { between } from "../../../base/units.ts";
-import { formatDuration } from "../../store/format.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import type { StoryContext } from "../storyContext.ts";

@@ -1,9 +1,10 @@
 /** Puts failing clients first: replaces any story that does not account for the requests that are failing now. */
 
 import { capitalize } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { type Micros, seconds } from "../../../base/units.ts";
 import { REQUEST_KINDS, type RequestKind, type RequestsFrame } from "../../../model/protocol/requests/requests.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import { pickFittingHeadline } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import { type CauseInputs, type FailureCause, findFailureCause } from "./failureCauses.ts";

@@ -1,5 +1,6 @@
 /** Looks for the reason why clients' requests fail, in the current state of a cluster or of its shards. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
 import type { UserCommand } from "../../../model/protocol/commands.ts";
@@ -10,7 +11,7 @@ import { meanLatency } from "../../../model/protocol/network/latency.ts";
 import type { FaultConditions } from "../../../model/protocol/replication/step.ts";
 import type { RequestKind } from "../../../model/protocol/requests/requests.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, canVote, findReachableReplicas } from "../clusterHealth.ts";

@@ -1,10 +1,11 @@
 /** Describes a search that the user sent through a client: which replicas took part, which one answered, and why. */
 
 import { plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { ClusterKind } from "../../../model/protocol/config/config.ts";
 import type { UserSearch } from "../../../model/protocol/requests/receipt.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatDuration, formatNames } from "../../store/format.ts";
+import { formatNames } from "../../store/format.ts";
 import { describeWriteVersion } from "../events/eventText.ts";
 
 /** The outcome of a client's search as one sentence. */

@@ -1,8 +1,9 @@
 /** The story while a replica's searches are slow because it rebuilds its index. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
 import { searchTime } from "../../../model/protocol/search/searchTime.ts";
-import { formatDuration } from "../../store/format.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import type { StoryContext } from "../storyContext.ts";

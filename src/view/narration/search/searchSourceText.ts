@@ -1,10 +1,10 @@
 /** The search panel's words for where an answer comes from, and for how good each replica's own answer is. */
 
 import { plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { between } from "../../../base/units.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatDuration } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
 import { formatClientName } from "../storyPhrases.ts";

@@ -1,12 +1,13 @@
 /** The story that predicts what a machine or zone failure would do to a sharded cluster. */
 
 import { capitalize, plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
 import { listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
 import type { SupposedChange } from "../../../model/protocol/controller/controllerPrediction.ts";
 import { type MachineId, machineName, shardName } from "../../../model/protocol/shards/shards.ts";
 import { describeControllerFault } from "../../store/controller/controllerStatusText.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import { summarizeController, supposeShardedController } from "../../store/shards/shardedController.ts";
 import { pickMachineToKill } from "../../store/shards/shardedSelectors.ts";
 import { createCommandButton, createKillButton } from "../storyButtons.ts";

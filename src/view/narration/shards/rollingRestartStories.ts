@@ -1,8 +1,9 @@
 /** Stories about a rolling restart of a sharded cluster's machines. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { machineName, ROLLING_RESTART_TIMEOUT } from "../../../model/protocol/shards/shards.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import type { MachineSummary } from "../../store/shards/shardedSelectors.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import { formatWriteCount, hasOrHave, spellNumber } from "../storyPhrases.ts";

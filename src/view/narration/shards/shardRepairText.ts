@@ -4,6 +4,7 @@
  */
 
 import { capitalize } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { replicaId, slotOf } from "../../../base/ids.ts";
 import { type Micros, toSeconds } from "../../../base/units.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
@@ -14,7 +15,7 @@ import type { MissingReplica, Rebuild } from "../../../model/protocol/shards/hea
 import { findControllerObstacle } from "../../../model/protocol/shards/healing.ts";
 import { placeMissingReplicas } from "../../../model/protocol/shards/placement.ts";
 import { type MachineId, machineName, shardName } from "../../../model/protocol/shards/shards.ts";
-import { formatDuration, formatList } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import { supposeShardedController } from "../../store/shards/shardedController.ts";
 import { spellQuantity } from "../storyPhrases.ts";
 import { diffPlacements, getPlacementState, type ReplacementReplica } from "./rebalancePlan.ts";

@@ -1,5 +1,6 @@
 /** Describes the result of a scatter-gather search across shards. */
 import { capitalize, plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { between } from "../../../base/units.ts";
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import type { ClusterCapacity, ShardedClusterSize } from "../../../model/protocol/shards/shardingCapacity.ts";
@@ -10,7 +11,7 @@ import {
   type ProbeCoverage,
   shardName,
 } from "../../../model/protocol/shards/shards.ts";
-import { formatDuration, formatList, formatPercent } from "../../store/format.ts";
+import { formatList, formatPercent } from "../../store/format.ts";
 import { formatProductValue } from "../search/productNotes.ts";
 import { spellNumber } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";

@@ -1,5 +1,6 @@
 /** The headline after a step through the whole cluster. */
 import { plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { isClient } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
@@ -8,7 +9,7 @@ import { machineName, shardName } from "../../../model/protocol/shards/shards.ts
 import { type ClusterStep, NEXT_STEP_HORIZON } from "../../../model/protocol/steps/steps.ts";
 import { nameAsListed } from "../../names/shownNames.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
-import { formatAddress, formatDuration } from "../../store/format.ts";
+import { formatAddress } from "../../store/format.ts";
 import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { hasElectionQuorum } from "../clusterHealth.ts";

@@ -1,7 +1,9 @@
 /** Sentences about what became of the clients' writes. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import type { RequestsFrame } from "../../../model/protocol/requests/requests.ts";
-import { formatCount, formatDuration } from "../../store/format.ts";
+import { formatCount } from "../../store/format.ts";
 
 /** Adds up the outages that overlap a span. An outage that outlasts the span counts to its end. */
 export function describeWriteOutages({ writeOutages }: RequestsFrame, from: Micros, to: Micros): string {

@@ -1,9 +1,10 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { listAwaitedReplicas, type Receipt } from "../../../model/protocol/requests/receipt.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatDuration, formatNames } from "../../store/format.ts";
+import { formatNames } from "../../store/format.ts";
 import { filterVoters } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { describeWriteVersion } from "../events/eventText.ts";

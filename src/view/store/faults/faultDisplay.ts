@@ -1,5 +1,6 @@
 /** How the page names each fault and repair, and marks it on the timeline. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { Address, ReplicaId } from "../../../base/ids.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import type { ClusterKind } from "../../../model/protocol/config/config.ts";
@@ -11,7 +12,7 @@ import {
 } from "../../../model/protocol/faults/faultTable.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatAddress, formatDuration, formatNames, formatPercent } from "../format.ts";
+import { formatAddress, formatNames, formatPercent } from "../format.ts";
 import type { MarkKind } from "../runState.ts";
 
 export interface FaultContext {

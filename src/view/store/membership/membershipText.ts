@@ -1,5 +1,6 @@
 /** Describes membership changes for the event feed and screen readers. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import type { ReplicaEvent, WorldEvent } from "../../../model/protocol/events/events.ts";
 import {
@@ -9,7 +10,7 @@ import {
   type OperatorRequest,
 } from "../../../model/protocol/membership/membership.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { formatDuration, formatNames } from "../format.ts";
+import { formatNames } from "../format.ts";
 
 type MemberFact = Extract<
   ReplicaEvent,

@@ -1,11 +1,11 @@
 /** Says how much of a replica's data its searches reflect: the state and the texts of the index indicator. */
 import { formatCount, plural } from "../../../base/formatText.ts";
+import { formatDuration } from "../../../base/formatTime.ts";
 import { between, earlier, type Micros, micros, millis, seconds, toSeconds, ZERO } from "../../../base/units.ts";
 import { hasIndexOrRefresh, indexSettingsOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
 import type { IndexRebuild } from "../../../model/protocol/replication/step.ts";
-import { formatDuration } from "../format.ts";
 import { hasOpenQuestion, selectLessonProgress } from "../lessons/lessonProgress.ts";
 
 export interface IndexState {

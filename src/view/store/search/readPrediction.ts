@@ -1,5 +1,6 @@
 /** Predicts who would answer a client's search now, and why. Messages take time, so the real answer may differ. */
 
+import { formatDuration } from "../../../base/formatTime.ts";
 import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
 import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
 import {
@@ -20,7 +21,7 @@ import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFr
 import type { ClientFrame } from "../../../model/protocol/requests/clientFrame.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { isConnected } from "../clusterSelectors.ts";
-import { formatDuration, formatNames } from "../format.ts";
+import { formatNames } from "../format.ts";
 import { filterVoters, listReplicaIds, withCurrentMembers } from "../membership/membershipView.ts";
 
 const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {

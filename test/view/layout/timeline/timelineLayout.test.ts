@@ -1,7 +1,7 @@
 /** Tests the timeline's pure functions: window, ticks, formatting, leader band, lanes, markers and speeds. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatClock, formatTime } from "../../../../src/base/formatTime.ts";
+import { formatClock, formatDuration, formatTime } from "../../../../src/base/formatTime.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import type { LagSample } from "../../../../src/model/protocol/samples.ts";
 import {
@@ -41,7 +41,6 @@ import {
   xToTime,
   zoomTimeView,
 } from "../../../../src/view/layout/timeline/timeWindow.ts";
-import { formatDuration } from "../../../../src/view/store/format.ts";
 import { aLeadership, r1, r2, r4 } from "../../../support/frameBuilders.ts";
 
 describe("the window", () => {

@@ -1,12 +1,12 @@
 /** A client on the stage: a box with its open requests, and the result of the last request. */
 
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/requests/clientFrame.ts";
 import type { ClientLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
-import { formatDuration } from "../../../store/format.ts";
 import {
   appendHtml,
   appendSvg,

@@ -1,6 +1,7 @@
 /** Derives what the stage shows for a leaderless replica: stale items, partly replicated writes and stored hints. */
 
 import { plural } from "../../../../base/formatText.ts";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveConfig.ts";
@@ -10,7 +11,7 @@ import { leaderlessThreshold } from "../../../../model/protocol/replication/quor
 import type { ItemStatus, LeaderlessFrame, ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
-import { formatCount, formatDuration, formatNames } from "../../../store/format.ts";
+import { formatCount, formatNames } from "../../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";

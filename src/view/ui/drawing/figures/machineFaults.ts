@@ -1,8 +1,10 @@
 /** Labels and icons for the faults of a replica's machine, used by the stage, menus and screen readers. */
+
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { type Micros, micros, ZERO } from "../../../../base/units.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { FaultConditions } from "../../../../model/protocol/replication/step.ts";
-import { formatDuration, formatPercent } from "../../../store/format.ts";
+import { formatPercent } from "../../../store/format.ts";
 
 export interface MachineFault {
   readonly kind: "paused" | "quarantined" | "slow" | "refuses" | "lying" | "slowDisk" | "damaged" | "clock";

@@ -3,13 +3,14 @@
  */
 
 import { plural } from "../../../../base/formatText.ts";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { micros, seconds } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
-import { formatCount, formatDuration, formatNames } from "../../../store/format.ts";
+import { formatCount, formatNames } from "../../../store/format.ts";
 import { classifyLosses, type LossSplit } from "../../../store/writes/lostWrites.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";

@@ -1,6 +1,6 @@
 /** Reads every lane's value at a given time, and formats the values for display and for screen readers. */
 
-import { formatClock } from "../../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
@@ -15,7 +15,7 @@ import { type LeaderInterval, leaderIntervalAt } from "../../../layout/timeline/
 import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { formatDuration, formatPercent } from "../../../store/format.ts";
+import { formatPercent } from "../../../store/format.ts";
 import type { LaneSeries, ReplicaSummary } from "../../../store/viewStore.ts";
 
 /** A value, and the replica to which it belongs. */

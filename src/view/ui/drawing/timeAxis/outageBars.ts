@@ -1,9 +1,9 @@
 /** Turns write outages into the bars of a timeline, with their labels and descriptions. */
 import { capitalize, plural } from "../../../../base/formatText.ts";
-import { formatClock } from "../../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
-import { formatDuration, formatList, formatNames } from "../../../store/format.ts";
+import { formatList, formatNames } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
 import { NO_OUTAGES, type OutageHistory, type TimelineOutage } from "../../../store/requests/outageHistory.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

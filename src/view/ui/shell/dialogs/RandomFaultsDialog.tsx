@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { capitalize, plural } from "../../../../base/formatText.ts";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { seconds, toSeconds } from "../../../../base/units.ts";
 import type { RandomFault, RandomFaultPlan } from "../../../../model/protocol/commands.ts";
 import { inSeconds, LIMITS } from "../../../../model/protocol/config/limits.ts";
 import { describeRandomFault } from "../../../narration/events/commandText.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";

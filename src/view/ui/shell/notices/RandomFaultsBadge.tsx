@@ -1,7 +1,8 @@
 /** The badge shown beside the stage while random faults are active. */
+
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { describeRandomFault } from "../../../narration/events/commandText.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Clicking the badge stops the faults. */

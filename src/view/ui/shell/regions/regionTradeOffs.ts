@@ -1,5 +1,6 @@
 /** Estimates a region layout's write latency, and which region outages it survives. */
 
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { type ReplicaId, replicaId, replicaIds } from "../../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../../base/units.ts";
 import { mayLoseWrites } from "../../../../data/comparison/dataLossRisk.ts";
@@ -16,7 +17,7 @@ import { listSinglePointsOfFailure } from "../../../../model/protocol/controller
 import { replicationDelays } from "../../../../model/protocol/network/roundTrips.ts";
 import { findFailoverTime } from "../../../../model/protocol/replication/failoverTime.ts";
 import { canSustainWrites, quorumRulesOf } from "../../../../model/protocol/replication/quorumRules.ts";
-import { formatDuration, formatList } from "../../../store/format.ts";
+import { formatList } from "../../../store/format.ts";
 
 /** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */
 interface QuorumLatency {

@@ -1,9 +1,8 @@
 /** Shows the timeline's metrics as a table, sampled at regular times from the start of the run to the playhead. */
 
 import { useState } from "react";
-import { formatClock } from "../../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { formatLaneValues, formatValueWithReplica } from "../../drawing/timeAxis/laneValues.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";

@@ -1,8 +1,8 @@
 /** Says that the playhead is in the past, where the footer has no space for the time axis. */
 import { ChevronsRight } from "lucide-react";
 import type { ReactNode } from "react";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { micros } from "../../../../base/units.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";

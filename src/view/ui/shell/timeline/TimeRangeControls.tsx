@@ -2,8 +2,8 @@
 import { Minus, Plus } from "lucide-react";
 import { useCallback } from "react";
 import { useStore } from "zustand";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { showsWholeRun } from "../../../layout/timeline/timeWindow.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { lazyPopup, PopupButton, type PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

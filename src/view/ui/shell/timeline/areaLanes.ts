@@ -3,12 +3,12 @@
  * replica.
  */
 import { plural } from "../../../../base/formatText.ts";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { seconds } from "../../../../base/units.ts";
 import type { LagSample } from "../../../../model/protocol/samples.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/timeline/laneColumns.ts";
 import { lagAxisMax, queueAxisMax } from "../../../layout/timeline/laneScales.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 import { paintPeakLabels } from "./peakLabels.ts";

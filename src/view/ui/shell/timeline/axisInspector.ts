@@ -1,11 +1,10 @@
 /** Displays the timeline's values at the inspected time. */
 
-import { formatClock } from "../../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
 import type { AxisRows } from "../../../layout/timeline/timelineRows.ts";
 import { bucketLength } from "../../../layout/timeline/writeBuckets.ts";
-import { formatDuration } from "../../../store/format.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { axisKindOf, rowName } from "../../drawing/timeAxis/axisKinds.ts";

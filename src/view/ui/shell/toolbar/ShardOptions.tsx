@@ -1,10 +1,10 @@
 /** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
 
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shards/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { FeatureFields } from "../../shared/controls/FeatureFields.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

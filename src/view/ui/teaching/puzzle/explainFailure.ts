@@ -1,6 +1,7 @@
 /** Explains why a puzzle attempt failed, in terms of the goal metric that it missed. */
 
 import { plural } from "../../../../base/formatText.ts";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import { electsLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { onlyLeaderAnswers, replicasToAcknowledge } from "../../../../model/protocol/config/effectiveConfig.ts";
@@ -17,7 +18,6 @@ import {
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { acknowledgesAtOnce, formatReplicaNames } from "../../../narration/storyPhrases.ts";
-import { formatDuration } from "../../../store/format.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { PuzzleAttempt } from "./attempts.ts";

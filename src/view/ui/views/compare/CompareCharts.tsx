@@ -1,5 +1,6 @@
 /** Time-series charts that plot all compared runs on shared axes, with their values at the playhead. */
 import { type PointerEvent, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { micros } from "../../../../base/units.ts";
 import type { ComparedSpan, SeriesPoint } from "../../../../model/protocol/comparison.ts";
 import {
@@ -11,7 +12,7 @@ import {
 } from "../../../layout/comparisonCharts.ts";
 import { lastSampleAt, SMALLEST_LAG_AXIS, SMALLEST_QUEUE_AXIS } from "../../../layout/timeline/laneScales.ts";
 import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
-import { formatCount, formatDuration, formatPercent } from "../../../store/format.ts";
+import { formatCount, formatPercent } from "../../../store/format.ts";
 import { LineSample, RunLine } from "./LineSample.tsx";
 import type { Playhead } from "./playhead.ts";
 import type { NamedColumn } from "./runNames.ts";

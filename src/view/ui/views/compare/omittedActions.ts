@@ -1,12 +1,11 @@
 /** Says which of the open run's actions did not happen in the compared runs. */
 import { formatCount, formatList } from "../../../../base/formatText.ts";
-import { formatClock } from "../../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import { groupBy } from "../../../../base/groupBy.ts";
 import type { Micros } from "../../../../base/units.ts";
 import { type ComparisonRequest, changesComparedSetting } from "../../../../model/protocol/comparison.ts";
 import { electsLeader, hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { concernsOnlyController } from "../../../../model/protocol/config/convertClusterType.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { nameAction } from "./ownFaults.ts";
 import type { NamedRun } from "./runNames.ts";
 

@@ -1,8 +1,9 @@
 /** The comparison options and explanations that differ between leader-based and leaderless clusters. */
+
+import { formatDuration } from "../../../../base/formatTime.ts";
 import type { ComparedSettings } from "../../../../model/protocol/comparison.ts";
 import type { ClusterConfig, ClusterKind, ReadPolicy } from "../../../../model/protocol/config/config.ts";
 import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
-import { formatDuration } from "../../../store/format.ts";
 
 /** A dropdown option. Selecting it applies `sets` to the column. */
 export interface ColumnChoice {

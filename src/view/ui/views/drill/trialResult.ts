@@ -2,6 +2,7 @@
 
 import { present } from "../../../../base/assert.ts";
 import { formatCount, plural } from "../../../../base/formatText.ts";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { clientIds, MAX_REPLICAS, nameOf, replicaIds } from "../../../../base/ids.ts";
 import { type Micros, micros, seconds } from "../../../../base/units.ts";
 import { parseDuration } from "../../../../data/formats/duration.ts";
@@ -18,7 +19,6 @@ import { listAgreementWarnings } from "../../../../drill/warnedResults.ts";
 import { mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import type { CellOutage, DrillResult, WrongAnswer } from "../../../store/drillResult.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "./drillMoments.ts";
 
 type Phases = TrialExplanation["phases"];

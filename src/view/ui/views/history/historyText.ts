@@ -1,7 +1,7 @@
 /** The labels and sentences of the history diagram. */
 
 import { deepEqual } from "../../../../base/equality.ts";
-import { formatClock } from "../../../../base/formatTime.ts";
+import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import {
   type ItemCopy,
   type ItemHistory,
@@ -14,7 +14,7 @@ import { getSlowDuration } from "../../../layout/guarantees/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/search/productNotes.ts";
-import { formatDuration, formatList } from "../../../store/format.ts";
+import { formatList } from "../../../store/format.ts";
 
 function formatContent(payload: ItemPayload | undefined): string {
   return payload === undefined ? "nothing" : formatProductValue(payload);

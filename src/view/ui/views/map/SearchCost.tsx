@@ -1,7 +1,7 @@
 /** The time that the settings give one replica's search, as a bar whose full length is a scan of every vector. */
 import type { ReactNode } from "react";
+import { formatDuration } from "../../../../base/formatTime.ts";
 import { searchTime } from "../../../../model/protocol/search/searchTime.ts";
-import { formatDuration } from "../../../store/format.ts";
 import { selectWithheld } from "../../../store/search/indexState.ts";
 import type { ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { useView } from "../../shared/hooks/appContext.ts";

@@ -2,10 +2,10 @@
 import { Menu } from "@base-ui/react/menu";
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { selectInspected } from "../../../../store/inspection/inspectorPanel.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

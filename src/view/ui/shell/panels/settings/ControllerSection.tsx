@@ -1,11 +1,11 @@
 /** The controller's options. They hold for a whole run, so they are applied together, by replaying the run. */
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { deepEqual } from "../../../../../base/equality.ts";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
 import { setControllerOptions } from "../../../../controllers/controller/failoverSettings.ts";
 import { findPlacement, listPlacements, moveController } from "../../../../store/controller/controllerPlacements.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

@@ -1,10 +1,10 @@
 /** Settings for how clients and replicas behave under overload. */
 
 import { plural } from "../../../../../base/formatText.ts";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { changeRetries } from "../../../../controllers/overload/changeRetries.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";

@@ -1,9 +1,10 @@
 /** The time that a rebuild of the index takes, and what a rebuild does to searches in this run. */
+
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { millis } from "../../../../../base/units.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { defaultVisitTime } from "../../../../../model/protocol/search/searchTime.ts";
 import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
 import { INSERT_TIME_SETTING } from "./indexSettings.ts";

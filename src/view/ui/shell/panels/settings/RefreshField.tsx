@@ -1,7 +1,8 @@
 /** The refresh interval. It cannot change during a run, so the same events are replayed with the new value. */
+
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
 import { replayWithSetting } from "./replayWithSetting.ts";

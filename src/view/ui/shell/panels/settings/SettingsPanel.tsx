@@ -1,12 +1,12 @@
 /** The Settings panel. Changes apply immediately, except for those that start a new run. */
 
 import { plural } from "../../../../../base/formatText.ts";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { micros } from "../../../../../base/units.ts";
 import { electsLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { timingWarnings } from "../../../../../model/protocol/config/timeouts.ts";
 import { longestLatency } from "../../../../../model/protocol/network/latency.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { ControllerSection } from "./ControllerSection.tsx";

@@ -1,9 +1,10 @@
 /** The fields of the Controller section, and the conversion between their texts and the controller's options. */
+
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { type Micros, NEVER, seconds, toSeconds } from "../../../../../base/units.ts";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../../model/protocol/config/config.ts";
 import { LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { type NamedRange, parseNumber } from "../../../shared/controls/parseNumber.ts";
 
 export const CONTROLLER_OPTIONS = [

@@ -1,4 +1,6 @@
 /** Labels, converts, summarises and parses latency distributions for the settings form. */
+
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { type Micros, micros, millis, toMillis, ZERO } from "../../../../../base/units.ts";
 import {
   type LatencyModel,
@@ -6,7 +8,7 @@ import {
   meanLatency,
   shortestLatency,
 } from "../../../../../model/protocol/network/latency.ts";
-import { formatDuration, formatPercent } from "../../../../store/format.ts";
+import { formatPercent } from "../../../../store/format.ts";
 
 type LatencyKind = LatencyModel["kind"];
 

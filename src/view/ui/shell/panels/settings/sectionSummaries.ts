@@ -1,10 +1,11 @@
 /** The summaries of folded sections that depend on more than one value. */
 import { formatPercent, plural } from "../../../../../base/formatText.ts";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { micros } from "../../../../../base/units.ts";
 import { electsLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { meanLatency } from "../../../../../model/protocol/network/latency.ts";
-import { formatDuration, formatDurationRange } from "../../../../store/format.ts";
+import { formatDurationRange } from "../../../../store/format.ts";
 
 export function summarizeNetwork({ quality, minimumLatency }: NetworkConfig): string {
   const { latency, latencyByClass, loss } = quality;

@@ -1,6 +1,7 @@
 /** The shard grid's search column, with a bar for how long each shard took to answer. */
 import { Fragment } from "react";
 import { plural } from "../../../../../base/formatText.ts";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { slotOf } from "../../../../../base/ids.ts";
 import { between } from "../../../../../base/units.ts";
 import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
@@ -9,7 +10,6 @@ import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeShardResponses, omitsShards } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatAnsweringShards } from "../../../../narration/shards/shardPreviewText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { hasOpenQuestion } from "../../../../store/lessons/lessonProgress.ts";
 import { isShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";

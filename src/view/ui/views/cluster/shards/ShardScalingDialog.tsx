@@ -5,6 +5,7 @@
 
 import { useEffect, useState } from "react";
 import { plural } from "../../../../../base/formatText.ts";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import {
   type ClusterCapacity,
   type ShardedClusterSize,
@@ -12,7 +13,6 @@ import {
 } from "../../../../../model/protocol/shards/shardingCapacity.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { describeShardingBenchmark } from "../../../../narration/shards/shardedSearchText.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../../shared/controls/DialogFrame.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";

@@ -1,7 +1,9 @@
 /** The label of a partition line, with the partition's age. */
+
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { micros } from "../../../../../base/units.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
-import { formatDuration, formatNames } from "../../../../store/format.ts";
+import { formatNames } from "../../../../store/format.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 

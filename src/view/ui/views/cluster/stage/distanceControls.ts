@@ -1,5 +1,6 @@
 /** Lets the user change a replica's distance from the others, and so its latency, by dragging it or from its menu. */
 
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../../../base/units.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
@@ -11,7 +12,6 @@ import {
   type ReplicaDrag,
 } from "../../../../layout/network/replicaDistances.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessons/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membership/membershipView.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";

@@ -1,5 +1,6 @@
 /** Menu entries that inspect or drop the messages in flight, or that drop, delay or duplicate a link's next one. */
 
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import type { Address } from "../../../../../base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../base/units.ts";
 import type { Command, NextMessage } from "../../../../../model/protocol/commands.ts";
@@ -10,7 +11,6 @@ import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
 import { MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";

@@ -1,11 +1,11 @@
 /** The buttons that step through the run. For a followed item, they stand below a suggestion if its write is stuck. */
 import { type ReactNode, useRef, useState } from "react";
+import { formatDuration } from "../../../../../base/formatTime.ts";
 import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/steps/steps.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { type StepSubject, takeStep } from "../../../../controllers/steps/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { formatDuration } from "../../../../store/format.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";

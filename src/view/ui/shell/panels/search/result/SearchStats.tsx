@@ -2,9 +2,11 @@
  * Counts the correct, wrong and empty searches so far. Each was checked against the ground truth at the time that it
  * ran.
  */
+
+import { formatDuration } from "../../../../../../base/formatTime.ts";
 import { between } from "../../../../../../base/units.ts";
 import { countUnsuccessful } from "../../../../../../model/protocol/requests/requests.ts";
-import { formatCount, formatDuration } from "../../../../../store/format.ts";
+import { formatCount } from "../../../../../store/format.ts";
 import { useView } from "../../../../shared/hooks/appContext.ts";
 
 /** Large counters. All but the first count failures, and are highlighted when above zero. */
