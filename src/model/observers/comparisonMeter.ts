@@ -38,7 +38,7 @@ interface WorstValues {
 const INITIAL_WORST_VALUES: WorstValues = { lag: ZERO, queueDepth: 0, recall: null };
 
 /** Request ids of the acknowledged writes that will be undone. */
-function listPendingLosses({ state }: Run): readonly RequestId[] {
+function listDoomedRequests({ state }: Run): readonly RequestId[] {
   return [...computeLosses(state, monitorOf(state)).doomed].map(({ requestId }) => requestId);
 }
 
@@ -55,7 +55,7 @@ export class RunMeter {
   readonly #requests: SpanRequests;
   readonly #initialCounters: WorldCounters;
   /** Writes that were doomed before the span, and do not count as its losses. */
-  readonly #initialPendingLosses: ReadonlySet<RequestId>;
+  readonly #initiallyDoomed: ReadonlySet<RequestId>;
   /** Writes that were found lost within the span. */
   readonly #lostRequestIds = new Set<RequestId>();
   readonly #discardedBefore: number;
@@ -86,7 +86,7 @@ export class RunMeter {
     this.#startedAt = run.state.now;
     this.#lateLostBefore = countLateLosses(run);
     this.#initialCounters = { ...run.state.counters };
-    this.#initialPendingLosses = new Set(listPendingLosses(run));
+    this.#initiallyDoomed = new Set(listDoomedRequests(run));
     this.#nextPointAt = run.state.now;
     const observers = [this.#latencies, this.#readQuality, this.#availability, this.#recall, this.#requests];
     run.state.observer = combineObservers([...observers.map(({ observer }) => observer), this.#lossObserver]);
@@ -141,8 +141,8 @@ export class RunMeter {
 
   /** Number of acknowledged writes that were lost in this span, doomed ones included. */
   #losses(): number {
-    const lostRequestIds = new Set([...this.#lostRequestIds, ...listPendingLosses(this.#run)]);
-    return [...lostRequestIds].filter((requestId) => !this.#initialPendingLosses.has(requestId)).length;
+    const lostRequestIds = new Set([...this.#lostRequestIds, ...listDoomedRequests(this.#run)]);
+    return [...lostRequestIds].filter((requestId) => !this.#initiallyDoomed.has(requestId)).length;
   }
 
   /** All measures up to the run's present time. */

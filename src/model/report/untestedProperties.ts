@@ -39,12 +39,12 @@ const needsRead: GapFinder = ({ coverage }) =>
     ? undefined
     : { kind: "noCase", reason: "no item was read", advice: "Set workload.readsPerSecond, and let reads succeed." };
 
-const findPendingWriteLosses: GapFinder = (_verdicts, _name, state) =>
+const findDoomedWrites: GapFinder = (_verdicts, _name, state) =>
   computeLosses(state, monitorOf(state)).count === 0
     ? undefined
     : { kind: "undecided", reason: "lost writes have yet to be rolled back", advice: RUN_LONGER_ADVICE };
 
-const findPendingDirtyReads: GapFinder = ({ readVersions }, _name, state) =>
+const findDoomedReads: GapFinder = ({ readVersions }, _name, state) =>
   readVersions.everyVersion(createSurvivalTest(state, monitorOf(state).truth))
     ? undefined
     : {
@@ -72,7 +72,7 @@ const findDivergence: GapFinder = (_verdicts, _name, state) => {
 
 const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
   AcknowledgedWritesKept: [
-    findPendingWriteLosses,
+    findDoomedWrites,
     needsCase("no write was acknowledged", "Set workload.writesPerSecond, and let writes succeed."),
   ],
   ElectionSafety: [needsLeader],
@@ -90,7 +90,7 @@ const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
   MonotonicReadsInRegion: [needsRead, needsCase("no client read an item twice in one region", READ_MORE_ADVICE)],
   FreshReadsInRegion: [needsRead, needsCase("no item was read after a write in the same region", READ_MORE_ADVICE)],
   NoDirtyReads: [
-    findPendingDirtyReads,
+    findDoomedReads,
     needsEveryCase("a rollback reached further back than the checker remembers", "Shorten the faults."),
     needsCase("no item was read", "Set workload.readsPerSecond or workload.searchesPerSecond, and let them succeed."),
   ],

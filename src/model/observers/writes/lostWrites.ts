@@ -25,22 +25,18 @@ export interface LossTracking {
 }
 
 /** The doomed writes of `member`, from the end of its log back to the last entry that can survive. */
-function listPendingLossesInLog(
-  truth: GroundTruth,
-  canSurvive: VersionTest,
-  member: Member,
-): readonly AcknowledgedWrite[] {
+function listDoomedInLog(truth: GroundTruth, canSurvive: VersionTest, member: Member): readonly AcknowledgedWrite[] {
   const { entries } = member.disk;
   const lastSurvivor = entries.findLastIndex((entry) => canSurvive(versionOf(entry)));
   const loggedWrites = entries
     .slice(lastSurvivor + 1)
     .reverse()
     .flatMap(({ index, term }) => unsettledAt(truth, index).find((write) => write.version.term === term) ?? []);
-  return lastSurvivor < 0 ? [...loggedWrites, ...listPendingLossesInSnapshot(truth, canSurvive, member)] : loggedWrites;
+  return lastSurvivor < 0 ? [...loggedWrites, ...listDoomedInSnapshot(truth, canSurvive, member)] : loggedWrites;
 }
 
 /** The doomed writes that `member` has only as part of its snapshot, newest first. */
-function listPendingLossesInSnapshot(
+function listDoomedInSnapshot(
   truth: GroundTruth,
   canSurvive: VersionTest,
   member: Member,
@@ -59,7 +55,7 @@ export function doomedByReplica(
 ): readonly (readonly AcknowledgedWrite[])[] {
   if (truth.unsettled.size === 0) return cluster.members.map(() => []);
   const canSurvive = createSurvivalTest(cluster, truth);
-  return cluster.members.map((member) => listPendingLossesInLog(truth, canSurvive, member));
+  return cluster.members.map((member) => listDoomedInLog(truth, canSurvive, member));
 }
 
 /**
@@ -89,7 +85,7 @@ function tallySettledUnless({ settled }: GroundTruth, isKept: VersionTest): Writ
   return tallyGroups((group) => countSettledUnless(settled[group], isKept));
 }
 
-function tallySettledAtRisk(cluster: ClusterView, truth: GroundTruth): WriteTally {
+function tallyDoomedSettled(cluster: ClusterView, truth: GroundTruth): WriteTally {
   return truth.areSettledAtRisk ? tallySettledUnless(truth, createSurvivalTest(cluster, truth)) : NO_WRITES;
 }
 
@@ -121,11 +117,11 @@ export type LossLookup = (write: AcknowledgedWrite | undefined) => "atRisk" | "l
 
 export function createLossLookup(cluster: ClusterView, truth: GroundTruth): LossLookup {
   const byReplica = doomedByReplica(cluster, { truth });
-  const [writesAtRisk, pending] = [new Set(byReplica.flat()), new Set(listPendingLosses(cluster, byReplica))];
+  const [doomedWrites, pending] = [new Set(byReplica.flat()), new Set(listPendingLosses(cluster, byReplica))];
   return (write) => {
     if (write === undefined) return undefined;
     if (pending.has(write)) return "atRisk";
-    return write.lost || writesAtRisk.has(write) ? "lost" : undefined;
+    return write.lost || doomedWrites.has(write) ? "lost" : undefined;
   };
 }
 
@@ -135,10 +131,10 @@ export function computeLosses(
   tracking: LossTracking,
   byReplica = doomedByReplica(cluster, tracking),
 ): Losses {
-  const writesAtRisk = new Set(byReplica.flat().filter(({ lost }) => !lost));
-  const tally = tallyWrites([...writesAtRisk], tallySettledAtRisk(cluster, tracking.truth));
+  const doomedWrites = new Set(byReplica.flat().filter(({ lost }) => !lost));
+  const tally = tallyWrites([...doomedWrites], tallyDoomedSettled(cluster, tracking.truth));
   return {
-    doomed: writesAtRisk,
+    doomed: doomedWrites,
     pending: listPendingLosses(cluster, byReplica),
     ...addTallies(tracking.lostTally, tally),
   };
@@ -188,7 +184,7 @@ export function missingWrites(cluster: ClusterView, tracking: LossTracking, ackn
   const isOnline: VersionTest = (version) =>
     canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
   const settledCount = truth.areSettledAtRisk
-    ? tallySettledUnless(truth, isOnline).count - tallySettledAtRisk(cluster, truth).count
+    ? tallySettledUnless(truth, isOnline).count - tallyDoomedSettled(cluster, truth).count
     : 0;
   return (
     settledCount +

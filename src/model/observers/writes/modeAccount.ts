@@ -93,7 +93,7 @@ export function buildModeCounts(
   strandedWrites: readonly AcknowledgedWrite[],
 ): readonly ModeCounts[] {
   const recoveredTally = tallyEntries(discarded, discarded.recovered);
-  const atRiskTally = tallyWrites([...losses.doomed]);
+  const doomedTally = tallyWrites([...losses.doomed]);
   const pending = tallyWrites(losses.pending);
   const strandedTally = tallyWrites(strandedWrites);
   return [...modes.outcomes].map(([mode, { acknowledged, failures }]) => ({
@@ -101,7 +101,7 @@ export function buildModeCounts(
     acknowledged,
     failures: { ...failures },
     counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recoveredTally[mode] },
-    doomedWrites: atRiskTally[mode],
+    doomedWrites: doomedTally[mode],
     pendingLosses: pending[mode],
     stranded: strandedTally[mode],
   }));
