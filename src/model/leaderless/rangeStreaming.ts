@@ -48,13 +48,13 @@ export function nextFetchAt({ fetches }: Pick<LeaderlessState, "fetches">): Micr
 /** Asks for the ranges that are due, for the first time or again. */
 export function requestRanges(context: StepContext): void {
   const { state, at } = context;
-  for (const fetch of state.fetches) {
-    if (fetch.askAt > at) continue;
-    const { from, range, operation, tries } = fetch;
+  for (const rangeFetch of state.fetches) {
+    if (rangeFetch.askAt > at) continue;
+    const { from, range, operation, tries } = rangeFetch;
     const leaves = state.leaves.slice(range * RANGES, (range + 1) * RANGES);
     send(context, from, { kind: "askVersions", operation, known: [], under: { range, leaves } });
-    fetch.askAt = after(at, micros(COORDINATION_TIMEOUT * (1 << Math.min(tries, MAX_TIMEOUT_DOUBLINGS))));
-    fetch.tries += 1;
+    rangeFetch.askAt = after(at, micros(COORDINATION_TIMEOUT * (1 << Math.min(tries, MAX_TIMEOUT_DOUBLINGS))));
+    rangeFetch.tries += 1;
   }
 }
 
@@ -80,18 +80,23 @@ function fetchOf({ fetches }: LeaderlessState, number: number): Fetch | undefine
 /** Stores a range that was asked for, and asks for the next. Other answers are ignored. */
 export function handleRangeReply(context: StepContext, { operation, newer }: HeldVersions): void {
   const { state, at } = context;
-  const fetch = fetchOf(state, operation);
-  if (fetch === undefined || state.conditions.refusesWrites) return;
+  const rangeFetch = fetchOf(state, operation);
+  if (rangeFetch === undefined || state.conditions.refusesWrites) return;
   storeVersions(context, newer);
-  const range = fetch.range + 1;
-  Object.assign(fetch, { range, operation: nextOperationNumber(state), askAt: range < RANGES ? at : NEVER, tries: 0 });
+  const range = rangeFetch.range + 1;
+  Object.assign(rangeFetch, {
+    range,
+    operation: nextOperationNumber(state),
+    askAt: range < RANGES ? at : NEVER,
+    tries: 0,
+  });
   if (range < RANGES) requestRanges(context);
-  else if (hasSlowSync(state)) state.written.push(fetch.operation);
-  else fetch.isStored = true;
+  else if (hasSlowSync(state)) state.written.push(rangeFetch.operation);
+  else rangeFetch.isStored = true;
 }
 
 /** Marks a stream as complete if this disk sync stored its last range. */
 export function recordFetchStored(state: LeaderlessState, operation: number): void {
-  const fetch = fetchOf(state, operation);
-  if (fetch !== undefined) fetch.isStored = true;
+  const rangeFetch = fetchOf(state, operation);
+  if (rangeFetch !== undefined) rangeFetch.isStored = true;
 }

@@ -247,7 +247,7 @@ export const startLeaderlessReplica: typeof createLeaderlessReplica = (id, confi
 
 function streamingStatus({ fetchesFor: change, fetches }: LeaderlessState): Pick<ReplicaStatus, "fetched"> {
   if (change === undefined) return {};
-  const from = fetches.filter(({ isStored }) => isStored).map((fetch) => fetch.from);
+  const from = fetches.filter(({ isStored }) => isStored).map((rangeFetch) => rangeFetch.from);
   return { fetched: { change, from, share: Math.max(0, ...fetches.map(({ range }) => range)) / RANGES } };
 }
 
