@@ -22,11 +22,11 @@ function keysAndValues(map: ReadonlyMap<unknown, unknown>): readonly unknown[] {
 class Copier {
   readonly #copies = new Map<object, object>();
   readonly #isShared: (value: object) => boolean;
-  readonly #putsAside: boolean;
+  readonly #wrapsSequences: boolean;
 
-  constructor(isShared: (value: object) => boolean, putsAside: boolean) {
+  constructor(isShared: (value: object) => boolean, wrapsSequences: boolean) {
     this.#isShared = isShared;
-    this.#putsAside = putsAside;
+    this.#wrapsSequences = wrapsSequences;
   }
 
   copy(value: unknown): unknown {
@@ -50,7 +50,7 @@ class Copier {
 
   #copyArray(value: readonly unknown[]): object {
     if (this.#isSame(value[0])) {
-      const isLong = this.#putsAside && value.length >= MIN_SEQUENCE_LENGTH;
+      const isLong = this.#wrapsSequences && value.length >= MIN_SEQUENCE_LENGTH;
       return this.#register(value, isLong ? new Sequence(value.slice(), false) : value.slice());
     }
     const clone: unknown[] = [];
@@ -66,7 +66,7 @@ class Copier {
   #copyMap(value: ReadonlyMap<unknown, unknown>): object {
     const first: readonly unknown[] | undefined = value.entries().next().value;
     if (first?.every((part) => this.#isSame(part))) {
-      const isLong = this.#putsAside && value.size >= MIN_SEQUENCE_LENGTH;
+      const isLong = this.#wrapsSequences && value.size >= MIN_SEQUENCE_LENGTH;
       return this.#register(value, isLong ? new Sequence(keysAndValues(value), true) : new Map(value));
     }
     const clone = new Map<unknown, unknown>();
@@ -90,14 +90,14 @@ class Copier {
 /**
  * A copy of `root` and of all that it refers to, except functions and objects for which `isShared` is true. Classes
  * must have no `#private` fields. A collection whose first element is shared must have only such elements. With
- * `putsAside`, a {@link Sequence} takes the place of each long array or map whose elements never change.
+ * `wrapsSequences`, a {@link Sequence} takes the place of each long array or map whose elements never change.
  */
 export function deepClone<Root extends object>(
   root: Root,
   isShared: (value: object) => boolean,
-  putsAside = false,
+  wrapsSequences = false,
 ): Root {
   const holder = Object.create(null);
-  holder.root = new Copier(isShared, putsAside).copy(root);
+  holder.root = new Copier(isShared, wrapsSequences).copy(root);
   return holder.root;
 }

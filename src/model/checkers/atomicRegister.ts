@@ -85,7 +85,8 @@ export class AtomicRegisterChecker {
   endRead(version: Version | undefined, startedAt: Micros, at: Micros): Conflict | undefined {
     this.dropRead(startedAt);
     if (this.hasDuplicateVersion) return undefined;
-    const conflict = version === undefined ? this.showAbsence(startedAt, at) : this.show(version, startedAt, at);
+    const conflict =
+      version === undefined ? this.checkAbsentRead(startedAt, at) : this.checkVersionRead(version, startedAt, at);
     this.fold(at);
     return conflict;
   }
@@ -154,7 +155,7 @@ export class AtomicRegisterChecker {
     this.fold(at);
   }
 
-  private show(version: Version, startedAt: Micros, at: Micros): Conflict | undefined {
+  private checkVersionRead(version: Version, startedAt: Micros, at: Micros): Conflict | undefined {
     const zone = this.zoneOf(version);
     if (zone !== undefined) return this.extend(zone, startedAt, at);
     const mayBeNew = this.unversionedPutCount > 0 || this.hasForgottenWrite;
@@ -163,18 +164,20 @@ export class AtomicRegisterChecker {
     return undefined;
   }
 
-  private showAbsence(startedAt: Micros, at: Micros): Conflict | undefined {
+  private checkAbsentRead(startedAt: Micros, at: Micros): Conflict | undefined {
     if (this.hasForgottenWrite) return undefined;
-    let only: Zone | undefined;
+    let soleCandidate: Zone | undefined;
     for (const zone of this.zones) {
       if (zone.version !== undefined || this.findConflictingZone(zone, startedAt, at) !== undefined) continue;
-      if (only !== undefined) {
+      if (soleCandidate !== undefined) {
         this.recordAmbiguousAbsence(startedAt, at);
         return undefined;
       }
-      only = zone;
+      soleCandidate = zone;
     }
-    return only === undefined ? { replacedBy: this.latestBefore(startedAt) } : this.extend(only, startedAt, at);
+    return soleCandidate === undefined
+      ? { replacedBy: this.latestBefore(startedAt) }
+      : this.extend(soleCandidate, startedAt, at);
   }
 
   /** Whichever delete the read has seen, no version from before the read can return after it. */
@@ -222,19 +225,19 @@ export class AtomicRegisterChecker {
     if (this.zones.length < 2) return;
     const horizon = this.openReads[0] ?? at;
     let latest = BEFORE_ALL_OPERATIONS;
-    let second = BEFORE_ALL_OPERATIONS;
-    let whose: Zone | undefined;
+    let secondLatest = BEFORE_ALL_OPERATIONS;
+    let latestZone: Zone | undefined;
     for (const zone of this.zones) {
-      if (zone.firstEnd >= horizon || zone.lastStart <= second) continue;
+      if (zone.firstEnd >= horizon || zone.lastStart <= secondLatest) continue;
       if (zone.lastStart > latest) {
-        second = latest;
+        secondLatest = latest;
         latest = zone.lastStart;
-        whose = zone;
-      } else second = zone.lastStart;
+        latestZone = zone;
+      } else secondLatest = zone.lastStart;
     }
     let keptCount = 0;
     for (const zone of this.zones) {
-      if (zone.firstEnd < horizon && (zone === whose ? second : latest) > zone.firstEnd)
+      if (zone.firstEnd < horizon && (zone === latestZone ? secondLatest : latest) > zone.firstEnd)
         this.rememberOutdated(zone.version);
       else {
         this.zones[keptCount] = zone;

@@ -45,13 +45,13 @@ export class DirtyReadTracker {
   removed(replica: ReplicaId, entries: readonly Entry[]): readonly VersionRead[] {
     const dirty: VersionRead[] = [];
     for (const { index, term } of entries) {
-      let left: ReadRecord | undefined;
+      let remaining: ReadRecord | undefined;
       for (let record = this.byIndex.get(index); record !== undefined; record = record.earlier) {
         if (isSameSource(record, replica, term)) dirty.push(record);
-        else left = { ...record, earlier: left };
+        else remaining = { ...record, earlier: remaining };
       }
-      if (left === undefined) this.byIndex.delete(index);
-      else this.byIndex.set(index, left);
+      if (remaining === undefined) this.byIndex.delete(index);
+      else this.byIndex.set(index, remaining);
     }
     return dirty;
   }

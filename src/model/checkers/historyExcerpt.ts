@@ -71,14 +71,15 @@ function excerptWithConflict(allOperations: Operations, initial: number): Histor
 /** The operations that took effect last, starting from the value that the earlier operations left. */
 function excerptOfSequence(operations: Operations, initial: number, sequence: readonly number[]): HistoryExcerpt {
   const orderedOperations = sequence.flatMap((id) => operations.find((operation) => operation.id === id) ?? []);
-  const times = new Map<ItemOperation, number>();
+  const timeByOperation = new Map<ItemOperation, number>();
   let time = 0;
   for (const operation of orderedOperations) {
     time = Math.max(time, operation.startedAt);
-    times.set(operation, time);
+    timeByOperation.set(operation, time);
   }
-  for (const operation of operations) if (!times.has(operation)) times.set(operation, operation.startedAt);
-  const newest = [...times].sort(([, a], [, b]) => a - b).slice(-MAX_EXCERPT_OPERATIONS);
+  for (const operation of operations)
+    if (!timeByOperation.has(operation)) timeByOperation.set(operation, operation.startedAt);
+  const newest = [...timeByOperation].sort(([, a], [, b]) => a - b).slice(-MAX_EXCERPT_OPERATIONS);
   const includedIds = new Set(newest.map(([{ id }]) => id));
   return {
     operations: operations.filter(({ id }) => includedIds.has(id)),

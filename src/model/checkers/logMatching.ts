@@ -38,7 +38,7 @@ export class LogMatching implements Checker {
   readonly name = "LogMatching";
   readonly sentence = "Two logs that share an entry are the same up to that entry.";
   private readonly entriesByIndex = new Map<number, SeenEntry>();
-  private forgotten = 0;
+  private forgottenCount = 0;
 
   observe(observed: Observation, { firstNew }: ReplicaChange): Violation | undefined {
     const { log } = observed;
@@ -74,6 +74,6 @@ export class LogMatching implements Checker {
   }
 
   private forget(upTo: number): void {
-    for (; this.forgotten < upTo; this.forgotten += 1) this.entriesByIndex.delete(this.forgotten + 1);
+    for (; this.forgottenCount < upTo; this.forgottenCount += 1) this.entriesByIndex.delete(this.forgottenCount + 1);
   }
 }

@@ -105,7 +105,7 @@ class Search {
   readonly #limit: number;
   /** The configurations that have been tried: the operations in the order, and the value that they leave. */
   readonly #visitedConfigurations = new Set<string>();
-  #letters = 0;
+  #keyCharacters = 0;
   readonly #numbers = new Map<State, number>();
   #state: State;
   /** Number of operations with an end that are not in the order yet. */
@@ -155,7 +155,7 @@ class Search {
   }
 
   #isFull(): boolean {
-    return this.#visitedConfigurations.size > this.#limit || this.#letters > this.#limit * TYPICAL_KEY_LENGTH;
+    return this.#visitedConfigurations.size > this.#limit || this.#keyCharacters > this.#limit * TYPICAL_KEY_LENGTH;
   }
 
   /** The order that {@link run} has found. */
@@ -192,7 +192,7 @@ class Search {
     this.#stack.push({ operation, state: this.#state, top: this.#orderedEnd });
     this.#state = operation.value;
     this.#orderedEnd = orderedEnd;
-    for (const point of [operation.start, operation.end]) if (point !== undefined) this.#lift(point);
+    for (const point of [operation.start, operation.end]) if (point !== undefined) this.#unlink(point);
     if (operation.end !== undefined) this.#unorderedCount -= 1;
     return true;
   }
@@ -206,7 +206,7 @@ class Search {
       if (operation.index >= orderedEnd) break;
       key += `,${operation.index}`;
     }
-    this.#letters += key.length;
+    this.#keyCharacters += key.length;
     const previousSize = this.#visitedConfigurations.size;
     return this.#visitedConfigurations.add(key).size > previousSize;
   }
@@ -225,7 +225,7 @@ class Search {
     if (operation.end !== undefined) this.#unorderedCount += 1;
   }
 
-  #lift(point: Point): void {
+  #unlink(point: Point): void {
     if (point.before === undefined) this.#head.next = point.next;
     else point.before.next = point.next;
     if (point.next !== undefined) point.next.before = point.before;

@@ -18,10 +18,10 @@ function foldLog(log: Log): Snapshot {
   for (const entry of log.entries) applyEntry(store, entry);
   const { term, logIndex } = logEnd(log);
   // A replica that is restored alone may lead again, and must then recognise retried writes.
-  const logged = log.entries
+  const loggedRequests = log.entries
     .filter(({ requestId }) => requestId !== 0)
     .map((entry) => [entry.requestId, versionOf(entry)] as const);
-  const requests = [...log.snapshot.requests, ...logged].slice(-REMEMBERED_REQUESTS);
+  const requests = [...log.snapshot.requests, ...loggedRequests].slice(-REMEMBERED_REQUESTS);
   return { lastIncludedIndex: logIndex, lastIncludedTerm: term, items: itemsBefore(store, 0), requests };
 }
 

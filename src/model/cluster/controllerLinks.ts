@@ -122,8 +122,8 @@ function followController(
 
 /** Applies the group's latest review to one cluster or shard. */
 export function followGroup(state: ClusterState, machines: Machines, review: GroupReview, machineOf: MachineOf): void {
-  const follow = state.controller === undefined ? followMetadata : followController;
-  follow(state, machines, review, machineOf);
+  const applyView = state.controller === undefined ? followMetadata : followController;
+  applyView(state, machines, review, machineOf);
 }
 
 /** Reviews the group of an unsharded cluster. The replicas in `lifecycleRequests` count as started or stopped. */

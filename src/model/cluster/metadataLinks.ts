@@ -36,10 +36,10 @@ function informReplica(state: ClusterState, member: Member, { connected, exclude
   const { lacksMetadata: _, excluded: __, isStarting: wasStarting, ...faults } = member.conditions;
   const excludedPeers = excluded.filter((id) => id !== member.id);
   const isStarting = state.config.cluster.metadata?.neededToStart === true && (wasStarting || !member.alive);
-  const known = connected.includes(member.id)
+  const exclusions = connected.includes(member.id)
     ? excludedPeers.length > 0 && { excluded: excludedPeers }
     : { lacksMetadata: true, ...(isStarting && { isStarting }) };
-  const conditions = { ...faults, ...known };
+  const conditions = { ...faults, ...exclusions };
   if (!deepEqual(conditions, member.conditions)) setConditions(state, member, conditions);
 }
 

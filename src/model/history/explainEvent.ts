@@ -187,8 +187,8 @@ function replicaReasons(
       const startKind = factOf(startEvent, "takeoverStarted") === undefined ? "transferStarted" : "takeoverStarted";
       const kind = leader === undefined ? "electionStarted" : leader === replica ? startKind : "leaderHeard";
       const leaderCommit = history.last(replica, event, (candidate) => {
-        const known = factOf(candidate, kind);
-        return known !== undefined && (known.kind !== "leaderHeard" || known.leader === leader);
+        const candidateFact = factOf(candidate, kind);
+        return candidateFact !== undefined && (candidateFact.kind !== "leaderHeard" || candidateFact.leader === leader);
       });
       return [factStep(history, leaderCommit, kind)];
     }

@@ -112,14 +112,14 @@ function copiesLostStep(
   ];
 }
 
-/** A step that names the replicas with an acknowledged write on disk. Its client heard of that in the event `told`. */
+/** A step that names the replicas with an acknowledged write on disk. Its client was told so in `acknowledgedIn`. */
 export function copiedStep(
   history: ChronicleIndex,
-  told: ChronicleEvent | undefined,
+  acknowledgedIn: ChronicleEvent | undefined,
   id: string,
   version: Version,
 ): ExplanationStep {
-  const answer = history.event(history.received(told)?.sentIn);
+  const answer = history.event(history.received(acknowledgedIn)?.sentIn);
   if (answer?.peerEffects === undefined) return CAUSE_BEFORE_CHRONICLE;
   const holders = new ItemHistory(history, id).holders(version, answer);
   return {
@@ -145,13 +145,13 @@ export function explainLeaderlessLoss(
   const rivalVersion = item.rivalOf(version, event.at) ?? earlierVersion;
   if (rivalVersion !== undefined) return explainStampInversion(item, version, rivalVersion, event.at);
   if (item.isForgotten(version, event.at)) return explainResurrection(history, event, id);
-  const told = item.acknowledged(version, event.at);
+  const acknowledgedIn = item.acknowledged(version, event.at);
   const formerHolders = item.onceHeldBy(version, event.at);
   const diskLossSteps = formerHolders.flatMap((replica) => diskLostStep(history, replica, event.at));
   const { cluster } = write.event.peerEffects ?? {};
   const coordinator = version.stamp?.coordinator;
   return [
-    copiedStep(history, told, id, version),
+    copiedStep(history, acknowledgedIn, id, version),
     ...copiesLostStep(item, write, event.at),
     ...diskLossSteps,
     ...remedyStep(

@@ -10,23 +10,23 @@ import type { ShardedWorld } from "./state.ts";
 
 /** The counts since the run began. A run without monitors has no frames, and counts nothing. */
 export function countWriteHarm(clusters: readonly ClusterState[]): WriteHarm {
-  const harm = { failed: 0, lost: 0, lostAfterTimeout: 0 };
+  const counts = { failed: 0, lost: 0, lostAfterTimeout: 0 };
   for (const cluster of clusters.filter(({ monitor }) => monitor !== undefined)) {
     const monitor = monitorOf(cluster);
     const losses = computeLosses(cluster, monitor);
-    harm.failed += countUnsuccessful(sumRequestCounts(monitor.requests.writes));
-    harm.lost += monitor.lostWrites + losses.doomed.size;
-    harm.lostAfterTimeout += losses.late;
+    counts.failed += countUnsuccessful(sumRequestCounts(monitor.requests.writes));
+    counts.lost += monitor.lostWrites + losses.doomed.size;
+    counts.lostAfterTimeout += losses.late;
   }
-  return harm;
+  return counts;
 }
 
 export function summarizeLastRestart({ state, clusters }: ShardedWorld): Pick<ShardedClusterFrame, "lastRestart"> {
   if (state.lastRestart === undefined) return {};
   const { harmBefore, ...span } = state.lastRestart;
-  const harm = countWriteHarm(clusters);
+  const losses = countWriteHarm(clusters);
   // A count can fall: a doomed write may survive after all, and a failed write may be sent again.
-  const countSince = (name: keyof WriteHarm): number => Math.max(0, harm[name] - harmBefore[name]);
+  const countSince = (name: keyof WriteHarm): number => Math.max(0, losses[name] - harmBefore[name]);
   return {
     lastRestart: {
       ...span,

@@ -66,7 +66,8 @@ function checkAnswer(
   }
   if (isAnswerAccepted(record)) {
     coverage.exercised.add("NoDirtyReads");
-    for (const returned of versionsIn(reply)) readVersions.read({ ...returned, client, askedAt: at, by: answeredBy });
+    for (const returnedVersion of versionsIn(reply))
+      readVersions.read({ ...returnedVersion, client, askedAt: at, by: answeredBy });
   }
   if (answer.kind !== "item") return;
   recordAnsweredRead(coverage, sessions.findOpenRead(reply.requestId));

@@ -65,11 +65,11 @@ export function checkRegionAnswer(
   client: ClientId,
   requestId: RequestId,
   answeredBy: ReplicaId,
-  answered: AnsweredVersion,
+  answeredVersion: AnsweredVersion,
 ): readonly LeaderlessViolation[] {
   const region = regionOf(regions, answeredBy);
   const violations =
-    region === undefined ? [] : checkSessionAnswer(region.sessions, truth, client, requestId, answered);
+    region === undefined ? [] : checkSessionAnswer(region.sessions, truth, client, requestId, answeredVersion);
   for (const { sessions } of regions) sessions.open.delete(requestId);
   return violations.map((violation) => ({
     ...violation,

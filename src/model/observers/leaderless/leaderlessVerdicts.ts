@@ -234,10 +234,10 @@ export function checkLeaderlessAnswer(
 ): readonly LeaderlessViolation[] {
   if (answer.kind !== "answered" || answer.answer.kind !== "item") return [];
   const { item } = answer.answer;
-  const answered: AnsweredVersion = { version: item?.version ?? answer.appliedTo, isThere: item !== undefined };
+  const answeredVersion: AnsweredVersion = { version: item?.version ?? answer.appliedTo, isThere: item !== undefined };
   return [
-    ...checkSessionAnswer(sessions, truth, client, requestId, answered),
-    ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, answered),
+    ...checkSessionAnswer(sessions, truth, client, requestId, answeredVersion),
+    ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, answeredVersion),
   ];
 }
 

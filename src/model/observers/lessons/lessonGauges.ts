@@ -64,9 +64,9 @@ function replicaCountGauge(state: ClusterState, span: GaugeSpan): ObservingGauge
 }
 
 function writeLatencyGauge(span: GaugeSpan): ObservingGauge {
-  const times: number[] = [];
-  const observer = onAcknowledged(span, ({ latency }) => times.push(toMillis(latency)));
-  return { observer, read: () => quantilesOf(times).p50 };
+  const latencies: number[] = [];
+  const observer = onAcknowledged(span, ({ latency }) => latencies.push(toMillis(latency)));
+  return { observer, read: () => quantilesOf(latencies).p50 };
 }
 
 function acknowledgedWritesGauge(span: GaugeSpan, clients: readonly ClientId[] | undefined): ObservingGauge {

@@ -151,7 +151,7 @@ export class IncrementalTopK {
       if (list === undefined) continue;
       const wasPresent = removedScores !== undefined && list.remove(id, removedScores[query] ?? 0);
       const isPresent = addedScores !== undefined && after !== undefined && list.insert(after, addedScores[query] ?? 0);
-      if (wasPresent || isPresent) this.#touch(query);
+      if (wasPresent || isPresent) this.#markDirty(query);
     }
   }
 
@@ -159,10 +159,10 @@ export class IncrementalTopK {
     const list = new TopList(this.#k + SPARE_ITEMS);
     for (const item of items) list.insert(item, this.#queries.scoresOf(item.embedding)[query] ?? 0);
     this.#lists[query] = list;
-    this.#touch(query);
+    this.#markDirty(query);
   }
 
-  #touch(query: number): void {
+  #markDirty(query: number): void {
     this.touched[query] = 1;
     this.isTouched = true;
   }

@@ -127,7 +127,7 @@ function missesOwnWrite(
   return isSearch || (!isForgotten(truth.peers, id, ownWrite, appliedTo) && isOlder(appliedTo));
 }
 
-/** Checks an answer to `client`. The newest own write that it lacks is kept as `missed` until the next answer. */
+/** Checks an answer to `client`. The newest own write that it lacks is kept as `missedItems` until the next answer. */
 export function recordOwnAnswer(
   truth: GroundTruth,
   state: OwnReadsState,
@@ -137,7 +137,7 @@ export function recordOwnAnswer(
   const { requestId, at, by, appliedTo, shown } = answer;
   const ownReads = readsOf(state, client);
   const isSearch = ownReads.asked.get(requestId)?.id === undefined;
-  const missed = shown
+  const missedItems = shown
     .flatMap((item) => {
       const ownWrite = acknowledgedBefore(ownReads, requestId, item.id);
       return ownWrite !== undefined && missesOwnWrite(truth, item, ownWrite, appliedTo, isSearch)
@@ -147,15 +147,15 @@ export function recordOwnAnswer(
     .sort((a, b) => b.own.at - a.own.at)[0];
   ownReads.asked.delete(requestId);
   ownReads.missed =
-    missed === undefined
+    missedItems === undefined
       ? undefined
       : {
-          id: missed.id,
-          deleted: missed.own.deleted,
-          age: between(missed.own.at, at),
+          id: missedItems.id,
+          deleted: missedItems.own.deleted,
+          age: between(missedItems.own.at, at),
           by,
-          behind: compareVersions(missed.own.version, appliedTo) > 0,
-          ...(awaitedRefresh(truth, answer, missed.own.version) && { isUnsearchable: true }),
-          outstamped: missed.versions.some((version) => compareVersions(version, missed.own.version) > 0),
+          behind: compareVersions(missedItems.own.version, appliedTo) > 0,
+          ...(awaitedRefresh(truth, answer, missedItems.own.version) && { isUnsearchable: true }),
+          outstamped: missedItems.versions.some((version) => compareVersions(version, missedItems.own.version) > 0),
         };
 }

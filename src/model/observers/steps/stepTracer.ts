@@ -96,7 +96,7 @@ export class StepTracer {
   }
 
   #observe({ state, replicas }: LocalCluster, shard: number): void {
-    const notes = new WeakMap([...replicas.values()].map((replica) => [replica, noteReplica(replica)]));
+    const preStepStates = new WeakMap([...replicas.values()].map((replica) => [replica, noteReplica(replica)]));
     const begin = (actor: Address | undefined, flight?: InFlightMessage, details?: Partial<ClusterStep>): OpenStep => {
       this.read();
       const position = { shard, at: state.now, event: state.counters.eventsProcessed, isFault: actor === undefined };
@@ -116,8 +116,12 @@ export class StepTracer {
       replica: (id: ReplicaId, record, flight) => {
         const [replica, member] = [replicas.get(id), state.members[slotOf(id)]];
         if (replica === undefined || member === undefined) return;
-        begin(id, flight, examineReplica(replica, notes.get(replica) ?? noteStart(member.status), record, flight));
-        notes.set(replica, noteReplica(replica));
+        begin(
+          id,
+          flight,
+          examineReplica(replica, preStepStates.get(replica) ?? noteStart(member.status), record, flight),
+        );
+        preStepStates.set(replica, noteReplica(replica));
       },
       client: (id, { input }, flight) => begin(id, flight, { isNewRequest: input.kind === "ask" }),
       controllerReceived: (flight) =>

@@ -86,13 +86,13 @@ export class WriteRecorder {
     this.#traceUnreportedLosses();
     const monitor = monitorOf(this.#state);
     const losses = computeLosses(this.#state, monitor);
-    const fates = new Map<RequestId, LostWrite["fate"]>();
-    for (const { requestId } of losses.doomed) fates.set(requestId, "doomed");
+    const outcomes = new Map<RequestId, LostWrite["fate"]>();
+    for (const { requestId } of losses.doomed) outcomes.set(requestId, "doomed");
     for (const { requestId } of listStrandedWrites(this.#state, monitor.truth, losses))
-      fates.set(requestId, "stranded");
+      outcomes.set(requestId, "stranded");
     return [...this.#acknowledged].flatMap(([requestId, { write, isLate, entryId, loss }]) => {
       const isRecovered = entryId !== undefined && isInRanges(monitor.discarded.recovered, entryId);
-      const fate = loss === undefined || isRecovered ? fates.get(requestId) : "lost";
+      const fate = loss === undefined || isRecovered ? outcomes.get(requestId) : "lost";
       if (fate === undefined) return [];
       const cause = loss?.isOverwritten ? "overwritten" : this.#losses.explainWrite(requestId);
       return { ...write, fate, lost: fate === "lost" ? loss?.moment : undefined, isLate, cause };
