@@ -30,8 +30,8 @@ export function placeController(stage: StageSize, replicaCount: number, hasMembe
   const showsReplicaLists =
     stage.width >= MIN_LISTING_STAGE.width &&
     stage.height >= MIN_LISTING_STAGE.height + replicaCount * MIN_LISTING_STAGE.heightPerReplica;
-  const form = isLarge ? LARGE_BOX : showsReplicaLists ? SMALL_BOX : NAME_ONLY;
-  const { widths, rows, rowHeight, padding, margin, gap } = form;
+  const metrics = isLarge ? LARGE_BOX : showsReplicaLists ? SMALL_BOX : NAME_ONLY;
+  const { widths, rows, rowHeight, padding, margin, gap } = metrics;
   const wantedWidth = widths[Math.ceil(replicaCount / 3) - 1] ?? Math.max(...widths);
   const width = showsReplicaLists ? Math.min(wantedWidth, stage.width - 2 * CLIENT_COLUMN_WIDTH) : wantedWidth;
   const height = rows * rowHeight + padding + (hasMembers && showsReplicaLists ? rowHeight + MEMBER_ROW_GAP : 0);
@@ -45,10 +45,10 @@ const MAX_RATIO = { wide: 2.6, tall: 1.7 };
 const RING_ROUNDNESS = 0.85;
 
 /**
- * The centres of the replicas in `field`, anticlockwise from the controller, so that r1 is on the left. `radii` has
+ * The centres of the replicas in `area`, anticlockwise from the controller, so that r1 is on the left. `radii` has
  * each replica's distance from the middle of the ring, which is 1 unless the replica is distant.
  */
-export function placeBelowController(field: Box, controller: Box, radii: readonly number[]): readonly Point[] {
+export function placeBelowController(area: Box, controller: Box, radii: readonly number[]): readonly Point[] {
   const points = radii.map((radius, index) => {
     const angle = ringAngle(index + 1, radii.length + 1);
     const unitY = Math.sign(Math.cos(angle)) * Math.abs(Math.cos(angle)) ** RING_ROUNDNESS;
@@ -57,14 +57,14 @@ export function placeBelowController(field: Box, controller: Box, radii: readonl
   const bounds = boundsOf(points);
   const depth = bounds.y + bounds.height;
   const top = centreOf(controller).y;
-  const widest = field.width / Math.max(1, bounds.width);
-  const radiusY = Math.min((field.y + field.height - top) / depth, MAX_RATIO.tall * widest);
+  const widest = area.width / Math.max(1, bounds.width);
+  const radiusY = Math.min((area.y + area.height - top) / depth, MAX_RATIO.tall * widest);
   const radiusX = Math.min(widest, MAX_RATIO.wide * radiusY);
   // The controller's neighbours may have to be lower than on an ellipse, to stay below its strip.
-  const highest = Math.max(field.y, top + radiusY * bounds.y);
+  const highest = Math.max(area.y, top + radiusY * bounds.y);
   const lowest = Math.max(highest, top + radiusY * depth);
   return points.map(({ x, y }) => ({
-    x: Math.round(centreOf(field).x + radiusX * (x - centreOf(bounds).x)),
+    x: Math.round(centreOf(area).x + radiusX * (x - centreOf(bounds).x)),
     y: Math.round(highest + ((lowest - highest) * (y - bounds.y)) / Math.max(0.1, bounds.height)),
   }));
 }

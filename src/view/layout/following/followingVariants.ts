@@ -37,12 +37,12 @@ const WITH_LEADER: readonly DisplayVariant[] = [
 ];
 
 /** Without a log, a second version is rare, and the label says more than the row of recent items. */
-const LEADERLESS: readonly DisplayVariant[] = WITH_LEADER.map((form) => ({
-  ...form,
+const LEADERLESS: readonly DisplayVariant[] = WITH_LEADER.map((variant) => ({
+  ...variant,
   hidesLog: true,
   backlogLines: 0,
-  textSize: Math.min(form.textSize, 15),
-  copy: form.copy === LARGE_COPY ? { ...LARGE_COPY, width: MEDIUM_COPY.width } : form.copy,
+  textSize: Math.min(variant.textSize, 15),
+  copy: variant.copy === LARGE_COPY ? { ...LARGE_COPY, width: MEDIUM_COPY.width } : variant.copy,
 }));
 
 const WITH_MARKS: readonly DisplayVariant[] = [

@@ -27,7 +27,7 @@ import type { NonVoter, StageInput } from "../stage/stageInput.ts";
 import { STAGE_SCOPES, type StageSize, type StageSizes, stageSizes } from "../stage/stageSizes.ts";
 
 /** Candidate scales of a non-voter relative to the ring, best first. */
-const SCALE_RATIOS = { usual: [0.8, 0.62], spent: [0.55] };
+const SCALE_RATIOS = { active: [0.8, 0.62], retired: [0.55] };
 const MIN_SCALE = 0.48;
 
 /** Spacing of the candidate positions. */
@@ -41,16 +41,16 @@ const STRIP_WIDTHS = [70, 120, 190];
  */
 function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[] {
   const { scope, scale, isTerse, shows } = ring;
-  const terse = STAGE_SCOPES[scope].forms.filter((form) => form.isTerse).slice(0, 1);
+  const terse = STAGE_SCOPES[scope].forms.filter((variant) => variant.isTerse).slice(0, 1);
   const forms = [...(isTerse || isSpent ? [] : [ring]), ...terse, ...(shows === "words" ? [] : [ring])];
-  const scales = SCALE_RATIOS[isSpent ? "spent" : "usual"].map((ratio) =>
+  const scales = SCALE_RATIOS[isSpent ? "retired" : "active"].map((ratio) =>
     Math.max(ratio * scale, Math.min(scale, MIN_SCALE)),
   );
-  return forms.flatMap((form) =>
+  return forms.flatMap((variant) =>
     [...new Set(scales)].map((smaller) =>
       stageSizes(
         scope,
-        { ...form, backlogLines: 0, copy: isSpent ? undefined : ring.copy },
+        { ...variant, backlogLines: 0, copy: isSpent ? undefined : ring.copy },
         smaller,
         ring.showsIndex && !isSpent,
       ),
@@ -85,7 +85,10 @@ function listCandidateCentres(
         ...lines.map((line) => distanceToSegment(centre, line)),
       );
       if (nearest < outerRadius + sizes.air || (ring.length > 2 && isInPolygon(hull, centre))) continue;
-      if (avoidsClients && ring.some((a) => pills.some((pill) => segmentIntersectsBox({ a, b: centre }, pill))))
+      if (
+        avoidsClients &&
+        ring.some((a) => pills.some((clientBox) => segmentIntersectsBox({ a, b: centre }, clientBox)))
+      )
         continue;
       // Penalise positions whose link to a voter runs under a card, since any voter may become leader.
       const blockedReplicas = ring.filter((a) => boxes.some((box) => segmentIntersectsBox({ a, b: centre }, box)));
@@ -144,8 +147,8 @@ function placeOutsideRing(
     const smaller = fitStretchedRing({ ...size, [dimension]: size[dimension] - strip }, input);
     // Columns of clients stand at the edges of the whole stage.
     if (dimension === "width" && smaller.seating === "columns") continue;
-    const field = { ...smaller.field, [dimension]: smaller.field[dimension] + strip };
-    const fit = placeAll({ ...smaller, field }, activeNonVoters, avoidsClients);
+    const area = { ...smaller.field, [dimension]: smaller.field[dimension] + strip };
+    const fit = placeAll({ ...smaller, field: area }, activeNonVoters, avoidsClients);
     if (fit !== undefined) return fit;
   }
   return undefined;

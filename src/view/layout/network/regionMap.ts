@@ -70,13 +70,13 @@ export function layoutRegionMaps(
     maps.push(...rotatedShapes.map((points) => ({ places: points, bounds: boundsOf(points), mapScale })));
   }
   const offeredMaps = new Set<unknown>();
-  return fields.flatMap((field) => {
-    const fittingMaps = maps.filter(({ bounds }) => bounds.width <= field.width && bounds.height <= field.height);
+  return fields.flatMap((area) => {
+    const fittingMaps = maps.filter(({ bounds }) => bounds.width <= area.width && bounds.height <= area.height);
     const newMaps = fittingMaps
       .slice(0, CANDIDATES_PER_FIELD)
       .filter((map) => !offeredMaps.has(map) && offeredMaps.add(map));
     return newMaps.map(({ places, bounds, mapScale }) => {
-      const [from, to] = [centreOf(bounds), centreOf(field)];
+      const [from, to] = [centreOf(bounds), centreOf(area)];
       const positions = ids.map((replicaId, index): ReplicaPosition => {
         const { x, y } = present(places[index], "a place on the map");
         return { replicaId, x: x + to.x - from.x, y: y + to.y - from.y };

@@ -14,9 +14,9 @@ export function ringOrder(ids: readonly ReplicaId[], regions: readonly Region[])
   return [...orderedIds];
 }
 
-/** Fills `field` with a ring that has an empty place between regions, for their boxes. The largest is on the left. */
+/** Fills `area` with a ring that has an empty place between regions, for their boxes. The largest is on the left. */
 export function placeRegionsOnRing(
-  field: Box,
+  area: Box,
   ring: readonly ReplicaId[],
   regions: readonly Region[],
 ): readonly Point[] {
@@ -35,7 +35,7 @@ export function placeRegionsOnRing(
   });
   const bounds = boundsOf(points);
   return points.map(({ x, y }) => ({
-    x: Math.round(field.x + (field.width * (x - bounds.x)) / bounds.width),
-    y: Math.round(field.y + (field.height * (y - bounds.y)) / bounds.height),
+    x: Math.round(area.x + (area.width * (x - bounds.x)) / bounds.width),
+    y: Math.round(area.y + (area.height * (y - bounds.y)) / bounds.height),
   }));
 }

@@ -57,8 +57,8 @@ function angleOffsets(radii: readonly number[]): readonly number[] {
   return offsets.map((offset) => offset - sum(offsets) / offsets.length);
 }
 
-/** Returns the largest ring in `field`, with each replica moved outwards by its entry in `steps`. */
-function stretchedRing(field: Box, steps: readonly number[], { perStep, widest }: Stretch): readonly Point[] {
+/** Returns the largest ring in `area`, with each replica moved outwards by its entry in `steps`. */
+function stretchedRing(area: Box, steps: readonly number[], { perStep, widest }: Stretch): readonly Point[] {
   // In a denser ring, a smaller shift is enough to stand out.
   const isLargeCluster = steps.length > SMALL_CLUSTER_SIZE;
   const radii = steps.map((step) => 1 + step * perStep * (3 / steps.length) ** (isLargeCluster ? 1 : 0.5));
@@ -68,10 +68,10 @@ function stretchedRing(field: Box, steps: readonly number[], { perStep, widest }
     return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
   });
   const bounds = boundsOf(points);
-  const scaleX = field.width / Math.max(1, bounds.width);
-  const scaleY = Math.min(scaleX, field.height / bounds.height);
+  const scaleX = area.width / Math.max(1, bounds.width);
+  const scaleY = Math.min(scaleX, area.height / bounds.height);
   const aspectRatio = steps.length === 3 && steps[0] === 0 ? Math.max(widest, SIDEWAYS_ASPECT_RATIO) : widest;
-  const [from, to] = [centreOf(bounds), centreOf(field)];
+  const [from, to] = [centreOf(bounds), centreOf(area)];
   return points.map(({ x, y }) => ({
     x: Math.round(to.x + (x - from.x) * Math.min(scaleX, aspectRatio * scaleY)),
     y: Math.round(to.y + (y - from.y) * scaleY),
@@ -81,8 +81,8 @@ function stretchedRing(field: Box, steps: readonly number[], { perStep, widest }
 /** A typical latency between nearby replicas, in the units of 10 ms in which distance step `n` adds `2 ** n`. */
 const NEARBY_LATENCY = 1.3;
 
-/** Returns the largest triangle in `field` whose sides are proportional to their latencies, the longest horizontal. */
-function triangleToScale(field: Box, steps: readonly number[]): readonly Point[] {
+/** Returns the largest triangle in `area` whose sides are proportional to their latencies, the longest horizontal. */
+function triangleToScale(area: Box, steps: readonly number[]): readonly Point[] {
   const apex = steps.indexOf(Math.min(...steps));
   const [near = 0, next = 0, last = 0] = [...steps.slice(apex), ...steps.slice(0, apex)].map(
     (step) => NEARBY_LATENCY / 2 + (step === 0 ? 0 : 2 ** step),
@@ -91,8 +91,8 @@ function triangleToScale(field: Box, steps: readonly number[]): readonly Point[]
   const apexX = (width ** 2 + (near + last) ** 2 - (near + next) ** 2) / (2 * width);
   const height = Math.sqrt((near + last) ** 2 - apexX ** 2);
   // Only the first replica belongs at the top. Turning the triangle over keeps the others near their usual places.
-  const scale = Math.min(field.width / width, field.height / height) * (apex === 0 ? 1 : -1);
-  const centre = centreOf(field);
+  const scale = Math.min(area.width / width, area.height / height) * (apex === 0 ? 1 : -1);
+  const centre = centreOf(area);
   const corners = [apexX, width, 0].map((x, corner) => ({
     x: Math.round(centre.x + scale * (x - width / 2)),
     y: Math.round(centre.y + scale * height * (corner === 0 ? -0.5 : 0.5)),
@@ -106,12 +106,12 @@ function chooseRingPlacer(
   steps: readonly number[],
   stretch?: Stretch | "toScale",
 ): RingPlacer | undefined {
-  if (stretch === "toScale") return (field) => triangleToScale(field, steps);
+  if (stretch === "toScale") return (area) => triangleToScale(area, steps);
   if (!controller && !stretch && regions.length > 1 && ring.length > 3)
-    return (field) => placeRegionsOnRing(field, ring, regions);
-  if (controller === undefined) return stretch && ((field) => stretchedRing(field, steps, stretch));
+    return (area) => placeRegionsOnRing(area, ring, regions);
+  if (controller === undefined) return stretch && ((area) => stretchedRing(area, steps, stretch));
   const radii = ring.map((_, index) => 1 + ((steps[index] ?? 0) * (stretch?.perStep ?? 0) * 2) / ring.length);
-  return (field) => placeBelowController(field, controller, radii);
+  return (area) => placeBelowController(area, controller, radii);
 }
 
 /** Cached because a drag moves back and forth between a few layouts. */

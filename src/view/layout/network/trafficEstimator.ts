@@ -26,15 +26,15 @@ export class TrafficEstimator {
     const flights = messages.filter((message) => lengthOf(message) * OUTLIER_FACTOR >= this.#longest);
     const weight = this.#hasStarted ? 1 - Math.exp(-Math.max(elapsed, 0.001) / SMOOTHING_SECONDS) : 1;
     this.#hasStarted = true;
-    const now = new Map<string, number>();
+    const countByLink = new Map<string, number>();
     for (const message of flights) {
       const key = undirectedLinkKey(message.from, message.to);
-      now.set(key, (now.get(key) ?? 0) + 1e6 / Math.max(1, lengthOf(message)));
+      countByLink.set(key, (countByLink.get(key) ?? 0) + 1e6 / Math.max(1, lengthOf(message)));
     }
-    for (const key of new Set([...this.#rates.keys(), ...now.keys()])) {
+    for (const key of new Set([...this.#rates.keys(), ...countByLink.keys()])) {
       const previousRate = this.#rates.get(key) ?? 0;
-      const rate = previousRate + ((now.get(key) ?? 0) - previousRate) * weight;
-      if (rate < IDLE_RATE / 4 && !now.has(key)) this.#rates.delete(key);
+      const rate = previousRate + ((countByLink.get(key) ?? 0) - previousRate) * weight;
+      if (rate < IDLE_RATE / 4 && !countByLink.has(key)) this.#rates.delete(key);
       else this.#rates.set(key, rate);
     }
     this.#perRealSecond += (arrivalsPerSecond(flights) * playbackRate - this.#perRealSecond) * weight;

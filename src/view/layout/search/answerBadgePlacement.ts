@@ -22,10 +22,10 @@ const CARD_MARGIN = 8;
 /** `labels` are the boxes of overlays that the layout does not know. Returns undefined if no space is free. */
 export function placeAnswerBadge(
   layout: StageLayout,
-  server: ReplicaId,
+  answeringId: ReplicaId,
   labels: readonly (Box | undefined)[],
 ): Box | undefined {
-  const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
+  const replica = layout.replicas.find(({ replicaId }) => replicaId === answeringId);
   // Narrow cards come with short links, which the badge would hide.
   if (replica === undefined || layout.sizes.isNarrow) return undefined;
   const statusIcons = layout.clients.map(({ pill }) => ({
@@ -37,13 +37,14 @@ export function placeAnswerBadge(
   const glyph = replicaDisc(replica, layout.sizes);
   const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, obstacles));
   // The badge is easiest to read directly above its replica, even if it covers a link there.
-  const large = layout.sizes.textSize > SMALL_TEXT_SIZE ? listBadgeCandidates(glyph, LARGE_BADGE_SIZE, obstacles) : [];
+  const largeCandidates =
+    layout.sizes.textSize > SMALL_TEXT_SIZE ? listBadgeCandidates(glyph, LARGE_BADGE_SIZE, obstacles) : [];
   const measureDistance = (box: Box): number => Math.round(distanceToBox(glyph, box));
   const otherCards = layout.replicas.flatMap((otherReplica) =>
     otherReplica === replica ? [] : inflateBox(otherReplica.card, CARD_MARGIN),
   );
   const obstaclesWithCards = withBoxes(obstacles, otherCards);
-  const boxAbove = [...large, ...candidates.flat()]
+  const boxAbove = [...largeCandidates, ...candidates.flat()]
     .toSorted((a, b) => measureDistance(a) - measureDistance(b))
     .find((box) => box.y < glyph.y - glyph.radius && isBoxFree(box, obstaclesWithCards));
   return boxAbove ?? candidates.flatMap((boxes) => findBestFreeBox(boxes, obstacles) ?? []).at(0);

@@ -31,9 +31,9 @@ function kindOf(step: SearchPath["steps"][number], index: number, foundIds: Read
 
 /** The picture in CSS pixels: a band for each layer, the uppermost first, and a mark for each node on the path. */
 export function layoutHnswDiagram({ layers, steps, found }: SearchPath, width: number) {
-  const [minScore = 0, high = 1] = extent(steps, ({ score }) => score);
+  const [minScore = 0, maxScore = 1] = extent(steps, ({ score }) => score);
   const x = scaleLinear()
-    .domain(minScore === high ? [minScore - 1, high] : [minScore, high])
+    .domain(minScore === maxScore ? [minScore - 1, maxScore] : [minScore, maxScore])
     .range([MARGIN_PX, width - MARGIN_PX]);
   const answers = new Set(found);
   const topOf = (layer: number) => (layers.length - 1 - layer) * LAYER_HEIGHT;

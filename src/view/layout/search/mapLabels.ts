@@ -33,8 +33,8 @@ const OFFSET_STEP_PX = 8;
 /** True when no other category has more points around `middle`. Otherwise the name would be wrong for the area. */
 function isCommonest(kind: string, middle: Point, points: readonly CategoryPoint[]): boolean {
   const nearestPoints = points
-    .map((point) => ({ kind: point.kind, way: Math.hypot(point.x - middle.x, point.y - middle.y) }))
-    .toSorted((a, b) => a.way - b.way)
+    .map((point) => ({ kind: point.kind, gap: Math.hypot(point.x - middle.x, point.y - middle.y) }))
+    .toSorted((a, b) => a.gap - b.gap)
     .slice(0, NEIGHBOUR_COUNT);
   const countByKind = new Map<string, number>();
   for (const point of nearestPoints) countByKind.set(point.kind, (countByKind.get(point.kind) ?? 0) + 1);
@@ -142,36 +142,37 @@ const X_OFFSETS = [16, 30, 48, 72, 100];
 // A small map scales the offsets down but not the font, so it needs the large values.
 const Y_OFFSETS = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185, 225, 270, 320, 375, 435, 520, 610];
 
-/** Places a label for each point, preferably on the side away from `middle`. Offsets are multiplied by `unit`. */
+/** Places a label for each point, preferably on the side away from `middle`. Offsets are multiplied by `uiScale`. */
 export function placeItemLabels(
   points: readonly LabelledPoint[],
   middle: Point,
   { width, height, taken }: Omit<LabelArea, "reach">,
-  unit = 1,
+  uiScale = 1,
 ): readonly Box[] {
   const boxByIndex = new Map<number, Box>();
   // The outermost points come first, because names in the middle have to avoid them anyway.
   const outermostFirst = points
-    .map((point, index) => ({ point, at: index, way: Math.hypot(point.x - middle.x, point.y - middle.y) }))
-    .toSorted((a, b) => b.way - a.way);
+    .map((point, index) => ({ point, index, gap: Math.hypot(point.x - middle.x, point.y - middle.y) }))
+    .toSorted((a, b) => b.gap - a.gap);
   // The later rounds move names that are in the way of others.
-  for (const { point, at } of [...outermostFirst, ...outermostFirst, ...outermostFirst]) {
-    boxByIndex.delete(at);
+  for (const { point, index } of [...outermostFirst, ...outermostFirst, ...outermostFirst]) {
+    boxByIndex.delete(index);
     // A cost that reaches `limit` need not be exact.
     const costOfBox = (box: Box, limit: number): number => {
       // Two names in one line need more than a space between them.
       const paddedBox = inflateBox({ ...box, x: box.x - 10, width: box.width + 20 }, 2);
       const names = [...boxByIndex.values()].filter((otherBox) => overlapArea(paddedBox, otherBox) > 0).length;
       const overlappedLabelCount = taken.filter((otherBox) => overlapArea(inflateBox(box, 4), otherBox) > 0).length;
-      const crossPenalty = distanceToBox(middle, box) < 14 * unit ? 900 : 0;
-      const hiddenPointCount = points.filter((otherPoint) => distanceToBox(otherPoint, box) < 11 * unit).length;
+      const crossPenalty = distanceToBox(middle, box) < 14 * uiScale ? 900 : 0;
+      const hiddenPointCount = points.filter((otherPoint) => distanceToBox(otherPoint, box) < 11 * uiScale).length;
       const overlaps = crossPenalty + 3_000 * names + 1_500 * overlappedLabelCount + 300 * hiddenPointCount;
       if (overlaps >= limit) return overlaps;
       const lines = points.filter((otherPoint) => segmentIntersectsBox({ a: middle, b: otherPoint }, box)).length;
       // A line that crosses another line or passes another point leads the eye to the wrong name.
       const leader = { a: point, b: calloutEnd(point, box) };
       const mistakes =
-        points.filter((otherPoint) => otherPoint !== point && distanceToSegment(otherPoint, leader) < 9 * unit).length +
+        points.filter((otherPoint) => otherPoint !== point && distanceToSegment(otherPoint, leader) < 9 * uiScale)
+          .length +
         [...boxByIndex].filter(([otherIndex, otherBox]) => {
           const from = points[otherIndex] ?? point;
           const otherCallout = { a: from, b: calloutEnd(from, otherBox) };
@@ -190,8 +191,8 @@ export function placeItemLabels(
         for (const offsetY of Y_OFFSETS.flatMap((offset) => (offset === 0 ? [0] : [offset, -offset]))) {
           const baseCost = offsetX + Math.abs(offsetY) + (pointsOutwards ? 0 : 30);
           if (baseCost >= (best?.cost ?? Number.POSITIVE_INFINITY)) break;
-          const x = isOnRight ? point.x + offsetX * unit : point.x - offsetX * unit - point.width;
-          const y = point.y - point.height / 2 + offsetY * unit;
+          const x = isOnRight ? point.x + offsetX * uiScale : point.x - offsetX * uiScale - point.width;
+          const y = point.y - point.height / 2 + offsetY * uiScale;
           // In a narrow viewport, a long label does not fit beside its point and goes above or below it.
           const box = clampToViewport({ x, y, width: point.width, height: point.height }, width, height);
           const cost =
@@ -200,7 +201,7 @@ export function placeItemLabels(
         }
       }
     }
-    if (best !== undefined) boxByIndex.set(at, best.box);
+    if (best !== undefined) boxByIndex.set(index, best.box);
   }
   return points.map((point, index) => boxByIndex.get(index) ?? point);
 }

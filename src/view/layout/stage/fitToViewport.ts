@@ -56,7 +56,7 @@ const SCALE_STEP = 0.96;
 const MIN_LINK_LENGTH = { few: 135, narrow: 105, many: 44 };
 
 /** Returns the centres of the replicas on a ring in a box. */
-export type RingPlacer = (field: Box) => readonly Point[];
+export type RingPlacer = (area: Box) => readonly Point[];
 
 export interface RegionFramer extends Pick<StageArrangement, "allows"> {
   /** Adds the regions' boxes. Returns undefined if they do not fit. */
@@ -113,25 +113,25 @@ function tryCandidate(
   { ringIn, mapsIn, framer }: Placers,
 ): StageFit | undefined {
   const { controller } = members;
-  const field = usableArea(size, sizes, seating, controller?.reservedHeight);
+  const area = usableArea(size, sizes, seating, controller?.reservedHeight);
   const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
   const mayShiftSideways =
     seating === "beside" && !ringIn && members.ring.length === SMALL_CLUSTER_SIZE && sizes.textSize === LARGE_TEXT_SIZE;
-  const innerAreas = innerFields(field, sizes, shape, seating, mayShiftSideways);
-  const figures: Pick<StageFit, "stands" | "mapScale">[] =
+  const innerAreas = innerFields(area, sizes, shape, seating, mayShiftSideways);
+  const placements: Pick<StageFit, "stands" | "mapScale">[] =
     shape === "map"
       ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, innerAreas) ?? [])]
-      : innerAreas.flatMap((innerArea) => placeRingOrRow(innerArea, field, shape, sizes, members, ringIn));
+      : innerAreas.flatMap((innerArea) => placeRingOrRow(innerArea, area, shape, sizes, members, ringIn));
   // In a compact layout, prefer a larger region map to wider margins.
-  if (sizes.isTerse) figures.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
-  for (const { stands, mapScale } of figures) {
+  if (sizes.isTerse) placements.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
+  for (const { stands, mapScale } of placements) {
     const links = linesBetween(stands);
     // On a region map, there are too few places for cards to avoid the controller's links as well.
     const controllerLinks = controller && shape === "ring" ? stands.map((b) => ({ a: centreOf(controller), b })) : [];
     const replicasOnly = {
       controller,
       controllerLinks,
-      field,
+      field: area,
       axisX: mayShiftSideways ? centreOf(boundsOf(stands)).x : undefined,
       sizes,
       stands,
@@ -176,7 +176,7 @@ function usableArea(
 
 /** Candidate bounding boxes for the replica centres, with the most generous margins first. */
 function innerFields(
-  field: Box,
+  area: Box,
   sizes: StageSizes,
   shape: StageShape,
   clientArrangement: ClientArrangement,
@@ -210,10 +210,10 @@ function innerFields(
     [reach + clientLinkLength(sizes) + pill.height, stackedCardMargin] as const,
   ];
   const inset = (left: number, right: number, top: number, bottom: number): Box => ({
-    x: field.x + left + 1,
-    y: field.y + top + 1,
-    width: field.width - (left + right) - 2,
-    height: field.height - top - bottom - 2,
+    x: area.x + left + 1,
+    y: area.y + top + 1,
+    width: area.width - (left + right) - 2,
+    height: area.height - top - bottom - 2,
   });
   // If cards do not fit on both sides, the ring shifts to fit them on the right, where the clients need space too.
   const shiftedAreas = mayShiftSideways
@@ -230,14 +230,14 @@ function innerFields(
 /** Places the replicas on a ring or in a row, sorted by id. Returns an empty list if their links do not fit. */
 function placeRingOrRow(
   innerArea: Box,
-  field: Box,
+  area: Box,
   shape: StageShape,
   sizes: StageSizes,
   { ring }: StageMembers,
   placeRing: RingPlacer | undefined,
 ) {
   // On a short stage, flattening the ring makes the links longer.
-  const widest = Math.max(1.35, (0.8 * field.width) / field.height);
+  const widest = Math.max(1.35, (0.8 * area.width) / area.height);
   const isRing = shape === "ring";
   const points = isRing
     ? (placeRing?.(innerArea) ?? placeOnRing(innerArea, ring.length, widest))

@@ -190,10 +190,10 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
 /** Size of the two extra text lines of an expanded card. */
 const CARD_DETAILS_SIZE = { width: 206, height: 58 };
 
-function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, field: Box): CardPlacement {
+function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, area: Box): CardPlacement {
   const belowY = candidate.y + candidate.height + SAME_REPLICA_GAP;
   const y =
-    belowY + CARD_DETAILS_SIZE.height <= field.y + field.height
+    belowY + CARD_DETAILS_SIZE.height <= area.y + area.height
       ? belowY
       : candidate.y - SAME_REPLICA_GAP - CARD_DETAILS_SIZE.height;
   return {
@@ -201,7 +201,7 @@ function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, field: 
     owner,
     lower: {
       ...CARD_DETAILS_SIZE,
-      x: clampBetween(field.x, candidate.x, field.x + field.width - CARD_DETAILS_SIZE.width),
+      x: clampBetween(area.x, candidate.x, area.x + area.width - CARD_DETAILS_SIZE.width),
       y,
     },
   };
@@ -308,9 +308,9 @@ export function placeClient(
       const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * usualLength) + distanceToEdge);
       // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
       const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
-      const pill = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
-      const client = { clientId, owner, pill, label: clientLabelBox(pill, owner, arrangement) };
-      if (pill.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
+      const clientBox = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
+      const client = { clientId, owner, pill: clientBox, label: clientLabelBox(clientBox, owner, arrangement) };
+      if (clientBox.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
       if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))
         return client;
       placementUnderCard ??= client;
@@ -321,15 +321,15 @@ export function placeClient(
 }
 
 /** The label is above or below the client, whichever side the link leaves free. A wide one extends towards the replica. */
-function clientLabelBox(pill: Box, owner: Point, { sizes, field }: StageArrangement): Box | undefined {
+function clientLabelBox(clientBox: Box, owner: Point, { sizes, field }: StageArrangement): Box | undefined {
   if (sizes.clientLabel === undefined) return undefined;
   const { width, height } = sizes.clientLabel;
-  const centre = centreOf(pill);
-  const inwardX = centre.x < owner.x ? pill.x : pill.x + pill.width - width;
+  const centre = centreOf(clientBox);
+  const inwardX = centre.x < owner.x ? clientBox.x : clientBox.x + clientBox.width - width;
   const x = sizes.copy ? clampBetween(field.x, centre.x - width / 2, field.x + field.width - width - 1) : inwardX;
   return {
     x,
-    y: centre.y < owner.y - 1 ? pill.y - STATUS_ICON_HEIGHT - height : pill.y + pill.height + 2,
+    y: centre.y < owner.y - 1 ? clientBox.y - STATUS_ICON_HEIGHT - height : clientBox.y + clientBox.height + 2,
     width,
     height,
   };

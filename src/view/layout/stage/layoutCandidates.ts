@@ -42,23 +42,23 @@ export function listLayoutCandidates(members: StageMembers): readonly LayoutCand
   const isLarge = members.ring.length > SMALL_CLUSTER_SIZE;
   // In a large cluster, taller cards would leave too little space for the replicas.
   const forms = (members.forms ?? STAGE_SCOPES[members.scope ?? "all"].forms)
-    .filter((form) => !(isLarge && hasBacklogSpace(form)))
+    .filter((variant) => !(isLarge && hasBacklogSpace(variant)))
     // Fewer replicas leave space for cards of the usual width.
-    .filter((form) => !form.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);
-  const plans = forms.flatMap((form) =>
+    .filter((variant) => !variant.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);
+  const plans = forms.flatMap((variant) =>
     arrangementsFor(members).flatMap(([shape, clientArrangement, penaltyFactor]): readonly LayoutCandidate[] => {
-      const rolePenaltyFactor = hasBacklogSpace(form) ? 1 : PENALTY_FACTORS.noRole;
+      const rolePenaltyFactor = hasBacklogSpace(variant) ? 1 : PENALTY_FACTORS.noRole;
       const candidate: LayoutCandidate = {
-        form,
+        form: variant,
         shape,
         seating: clientArrangement,
         spacing: "airy",
-        worth: form.worth * penaltyFactor * rolePenaltyFactor,
+        worth: variant.worth * penaltyFactor * rolePenaltyFactor,
       };
       if (shape === "map")
         return [candidate, { ...candidate, spacing: "cramped", worth: candidate.worth * PENALTY_FACTORS.cramped }];
-      if (form.isTerse || form.isNarrow) return [{ ...candidate, spacing: "tight" }];
-      return isLarge || (form.detail === "plain" && form.textSize === SMALL_TEXT_SIZE)
+      if (variant.isTerse || variant.isNarrow) return [{ ...candidate, spacing: "tight" }];
+      return isLarge || (variant.detail === "plain" && variant.textSize === SMALL_TEXT_SIZE)
         ? [candidate, { ...candidate, spacing: "tight", worth: candidate.worth * PENALTY_FACTORS.tight }]
         : [candidate];
     }),

@@ -10,16 +10,16 @@ export function ringAngle(index: number, count: number): number {
 const MAX_HEIGHT_RATIO = 1.4;
 
 /**
- * Returns the largest ring in `field` with an aspect ratio of at most `widest`. Equal angles keep each replica clear of
+ * Returns the largest ring in `area` with an aspect ratio of at most `widest`. Equal angles keep each replica clear of
  * the link between its two neighbours, however flat the ring is.
  */
-export function placeOnRing(field: Box, count: number, widest: number): readonly Point[] {
-  const centre = centreOf(field);
+export function placeOnRing(area: Box, count: number, widest: number): readonly Point[] {
+  const centre = centreOf(area);
   if (count === 1) return [centre];
   const angles = Array.from({ length: count }, (_, index) => ringAngle(index, count));
   const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const maxRadiusX = field.width / 2 / Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
-  const radiusY = Math.min(field.height / (1 + lowest), MAX_HEIGHT_RATIO * maxRadiusX);
+  const maxRadiusX = area.width / 2 / Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
+  const radiusY = Math.min(area.height / (1 + lowest), MAX_HEIGHT_RATIO * maxRadiusX);
   const radiusX = Math.min(maxRadiusX, widest * radiusY);
   return angles.map((angle) => ({
     x: Math.round(centre.x + radiusX * Math.sin(angle)),
@@ -27,9 +27,9 @@ export function placeOnRing(field: Box, count: number, widest: number): readonly
   }));
 }
 
-/** Two replicas side by side in the middle of `field`, at most `maxDistance` apart. */
-export function placePairInRow(field: Box, maxDistance: number): readonly Point[] {
-  const { x, y } = centreOf(field);
-  const halfWidth = Math.min(maxDistance, field.width) / 2;
+/** Two replicas side by side in the middle of `area`, at most `maxDistance` apart. */
+export function placePairInRow(area: Box, maxDistance: number): readonly Point[] {
+  const { x, y } = centreOf(area);
+  const halfWidth = Math.min(maxDistance, area.width) / 2;
   return [-halfWidth, halfWidth].map((offset) => ({ x: Math.round(x + offset), y: Math.round(y) }));
 }

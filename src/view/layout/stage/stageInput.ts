@@ -175,6 +175,6 @@ export function nonVotersKey({ outside = [] }: StageInput): string {
 /** A key that changes exactly when the layout has to be computed again. */
 export function layoutKey(size: StageSize, input: StageInput): string {
   const { groups, healed, readsLogs, loser, faulty, feeder, held } = input;
-  const figures = `${membersKey(size, input)} ${nonVotersKey(input)} ${input.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
-  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([input.reserved, input.inSync, input.countdowns])}`;
+  const figuresKey = `${membersKey(size, input)} ${nonVotersKey(input)} ${input.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
+  return `${figuresKey} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([input.reserved, input.inSync, input.countdowns])}`;
 }

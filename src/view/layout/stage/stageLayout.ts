@@ -128,7 +128,7 @@ export function computeStageLayout(
     input.groups.length > 0
       ? undefined
       : lazySteps?.wallBetween(input.healed ?? [], fit, unroutedLinks, fixedObstacles);
-  const signs = shops.map(({ pill }) => ({
+  const statusIconBoxes = shops.map(({ pill }) => ({
     ...inflateBox(pill, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,
   }));
@@ -138,7 +138,11 @@ export function computeStageLayout(
   const titles = regions.map(({ label }) => label);
   const tag =
     partitionBoundary &&
-    lazySteps?.placePartitionLabel(partitionBoundary.lines, withBoxes(fixedObstacles, [...signs, ...titles]), sizes);
+    lazySteps?.placePartitionLabel(
+      partitionBoundary.lines,
+      withBoxes(fixedObstacles, [...statusIconBoxes, ...titles]),
+      sizes,
+    );
   const obstaclesWithBoundary = withBoxes({ ...fixedObstacles, walls: partitionLines }, [tag, ...titles]);
   const pathBetween = createPathLookup(size, fit, lines, input.groups);
   const drawnLinks = buildLinks(fit, input, pathBetween, ({ clientId, owner }) => {

@@ -103,7 +103,9 @@ export function hasBacklogSpace({ isTerse, backlogLines }: Pick<DisplayVariant, 
 }
 
 /** A presentation enlarges the whole stage, so the smallest text is large enough. */
-const PRESENTED_VARIANTS = PLAIN_VARIANTS.filter((form) => form.textSize === SMALL_TEXT_SIZE && !hasBacklogSpace(form));
+const PRESENTED_VARIANTS = PLAIN_VARIANTS.filter(
+  (variant) => variant.textSize === SMALL_TEXT_SIZE && !hasBacklogSpace(variant),
+);
 
 /** Each scope's variants, and its maximum scale for a cluster of three replicas. */
 export const STAGE_SCOPES: Readonly<
@@ -170,30 +172,30 @@ const NARROW_CARD: StageSize = { width: 122, height: 42 };
 /** What a line of a plain card needs in addition to its font size, including the gap to the next line. */
 const LINE_SPACING = 8;
 
-export function stageSizes(scope: StageScope, form: DisplayVariant, scale: number, showsIndex = false): StageSizes {
-  const [usualWidth, minWidth, maxWidth, tall] = CELL_SIZES[form.detail];
-  const terseSpace = form.backlogLines === 2 ? TERSE_LOG_WIDTH : 0;
+export function stageSizes(scope: StageScope, variant: DisplayVariant, scale: number, showsIndex = false): StageSizes {
+  const [usualWidth, minWidth, maxWidth, tall] = CELL_SIZES[variant.detail];
+  const terseSpace = variant.backlogLines === 2 ? TERSE_LOG_WIDTH : 0;
   const logSpace =
-    form.detail === "plain" && !form.isTerse ? BACKLOG_WIDTH_EM * form.textSize - LOG_LABEL_WIDTH : terseSpace;
+    variant.detail === "plain" && !variant.isTerse ? BACKLOG_WIDTH_EM * variant.textSize - LOG_LABEL_WIDTH : terseSpace;
   const wideCellWidth = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
   const cellWidth = Math.round(clampBetween(minWidth, Math.max(usualWidth * scale, wideCellWidth), maxWidth));
   const cellHeight = Math.round(cellWidth * tall);
-  const card = withCopySpace(cardSize(form, cellWidth, cellHeight), form, cellHeight);
+  const card = withCopySpace(cardSize(variant, cellWidth, cellHeight), variant, cellHeight);
   const minGap = clampBetween(9, 15 * scale, 20);
   return {
-    ...form,
+    ...variant,
     ...computeGlyphSizes(scale),
     scope,
     scale,
     cellWidth,
     cellHeight,
-    cellDigits: form.detail === "full",
-    card: showsIndex ? withIndexSpace(card, form) : card,
+    cellDigits: variant.detail === "full",
+    card: showsIndex ? withIndexSpace(card, variant) : card,
     showsIndex,
     cardGap: clampBetween(4, 9 * scale, 12),
     linkGap: minGap / 2 - 2,
     air: minGap,
-    pill: pillSize(form, scale),
+    pill: pillSize(variant, scale),
     messageScale: clampBetween(0.62, scale, 1.15),
   };
 }

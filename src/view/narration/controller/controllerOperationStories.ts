@@ -75,9 +75,9 @@ function narrateCompletedChange(
   { joining, leaving }: MembershipRequest,
 ): Story {
   const size = `The cluster has ${formatReplicaCount(context.health.total)}.`;
-  const [changed, verb] = joining.length > 0 ? [joining, "joined"] : [leaving, "been removed"];
+  const [changedIds, verb] = joining.length > 0 ? [joining, "joined"] : [leaving, "been removed"];
   return {
-    sentence: pickFittingHeadline(`${formatNames(changed)} ${hasOrHave(changed)} ${verb}. ${size}`, size),
+    sentence: pickFittingHeadline(`${formatNames(changedIds)} ${hasOrHave(changedIds)} ${verb}. ${size}`, size),
     reason: describeInSyncSet(context),
     question: "What if the leader dies now?",
     step: createKillButton(leader.replicaId),

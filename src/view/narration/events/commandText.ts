@@ -69,8 +69,8 @@ export function labelRule(rule: keyof Rules, hasController = false): string {
 
 /** The latency in one direction: "10 ms", "10 to 15 ms". */
 export function formatLinkLatency({ latency }: LinkQuality): string {
-  const [shortest, high] = [shortestLatency(latency), longestLatency(latency)];
-  return formatDurationRange(shortest, high);
+  const [shortest, longest] = [shortestLatency(latency), longestLatency(latency)];
+  return formatDurationRange(shortest, longest);
 }
 
 /** The quality of a link: "10 to 15 ms one way, 2% lost". */

@@ -138,9 +138,9 @@ function describePartialSkip(
   const names = hasController ? { ...PART_TEXT, electionTimeout: "the transfer timeout" } : PART_TEXT;
   const [stepValues, currentValues] = [valuesOf(step), valuesOf(currentSetting)];
   const valueIn = (values: PartValues, part: SettingPart) => values[part] ?? "the network default";
-  const changed = partsOf(step).filter((part) => stepValues[part] !== currentValues[part]);
-  const skippedParts = changed.filter((part) => userParts.includes(part));
-  const appliedParts = changed.filter((part) => !userParts.includes(part));
+  const changedParts = partsOf(step).filter((part) => stepValues[part] !== currentValues[part]);
+  const skippedParts = changedParts.filter((part) => userParts.includes(part));
+  const appliedParts = changedParts.filter((part) => !userParts.includes(part));
   const describeParts = (parts: readonly SettingPart[]) =>
     formatList(parts.map((part) => `${names[part]} to ${valueIn(stepValues, part)}`));
   const linkPhrase =

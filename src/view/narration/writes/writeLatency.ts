@@ -25,7 +25,7 @@ export function compareWriteLatency(
   { facts, past }: StoryContext,
   selectedClients: readonly ClientSummary[],
 ): LatencyComparison {
-  const changed = past.done.at(-1)?.event.at ?? ZERO;
+  const changedAt = past.done.at(-1)?.event.at ?? ZERO;
   const electedAt = past.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
   // After rewinding, the list of writes extends beyond the playhead.
   const lastEventAt = past.events.at(-1)?.at ?? ZERO;
@@ -34,8 +34,8 @@ export function compareWriteLatency(
   for (const write of facts.lanes.writes) {
     if (write.at > lastEventAt || writesSince.length === SAMPLE_SIZE) break;
     if (!selectedClients.some(({ clientId }) => clientId === write.client)) continue;
-    if (write.at <= changed) writesBefore.push(write);
-    else if (write.at - write.latency >= Math.max(changed, electedAt)) writesSince.push(write);
+    if (write.at <= changedAt) writesBefore.push(write);
+    else if (write.at - write.latency >= Math.max(changedAt, electedAt)) writesSince.push(write);
   }
   return { now: medianLatency(writesSince), before: medianLatency(writesBefore.slice(-SAMPLE_SIZE)) };
 }

@@ -30,46 +30,46 @@ export class CanvasSurface {
   readonly #options: SurfaceOptions;
   readonly #lifetime = new AbortController();
   readonly #observers: readonly { disconnect(): void }[];
-  #now: Conditions;
+  #conditions: Conditions;
 
   constructor(element: HTMLElement, repaint: () => void, options: SurfaceOptions = {}) {
     this.#element = element;
     this.#options = options;
-    this.#now = this.#readConditions();
+    this.#conditions = this.#readConditions();
     const { signal } = this.#lifetime;
-    const changed = () => {
+    const handleChange = () => {
       if (signal.aborted) return;
-      this.#now = this.#readConditions();
+      this.#conditions = this.#readConditions();
       repaint();
     };
-    const sizes = new ResizeObserver(changed);
+    const sizes = new ResizeObserver(handleChange);
     for (const target of [element, ...(options.around ?? [])]) sizes.observe(target);
-    const root = new MutationObserver(changed);
+    const root = new MutationObserver(handleChange);
     root.observe(document.documentElement, { attributeFilter: ["data-theme", "data-presenter", "data-projector"] });
     this.#observers = [sizes, root];
-    onResolution(changed, signal);
-    matchMedia(REDUCED_MOTION_QUERY).addEventListener("change", changed, { signal });
-    void document.fonts?.ready.then(changed);
+    onResolution(handleChange, signal);
+    matchMedia(REDUCED_MOTION_QUERY).addEventListener("change", handleChange, { signal });
+    void document.fonts?.ready.then(handleChange);
   }
 
   /** The size of the element inside its border. */
   get size(): Size {
-    return this.#now.size;
+    return this.#conditions.size;
   }
 
   /** Canvas pixels for each CSS pixel, at least one. */
   get resolution(): number {
-    return this.#now.resolution;
+    return this.#conditions.resolution;
   }
 
   /** The palette is a new object after each change. A cache of pictures or widths is valid while it stays the same. */
   get palette(): Palette {
-    return this.#now.palette;
+    return this.#conditions.palette;
   }
 
   /** Whether the user prefers reduced motion. */
   get isStill(): boolean {
-    return this.#now.isStill;
+    return this.#conditions.isStill;
   }
 
   destroy(): void {
@@ -92,13 +92,13 @@ export class CanvasSurface {
 type Conditions = Pick<CanvasSurface, "size" | "resolution" | "palette" | "isStill">;
 
 /**
- * Calls `changed` when the page is zoomed or its window moves to another screen. Browsers have no event for this, only a
+ * Calls `onChange` when the page is zoomed or its window moves to another screen. Browsers have no event for this, only a
  * query for one resolution, so each change needs a new query.
  */
-function onResolution(changed: () => void, signal: AbortSignal): void {
+function onResolution(onChange: () => void, signal: AbortSignal): void {
   const next = () => {
-    onResolution(changed, signal);
-    changed();
+    onResolution(onChange, signal);
+    onChange();
   };
   matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener("change", next, { once: true, signal });
 }

@@ -122,12 +122,12 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   // The client's accessible name already has the same information.
   const ariaHidden = { "aria-hidden": "true" };
   const name = appendHtml(element, "span", "bold", ariaHidden);
-  const open = appendHtml(element, "span", "quiet small", ariaHidden);
+  const openRequests = appendHtml(element, "span", "quiet small", ariaHidden);
   const caption = appendHtml(element, "span", "stage-client-words small", ariaHidden);
   const operationSpan = appendHtml(caption, "span", "faint");
   const outcome = appendHtml(caption, "span", "");
   // Speech input matches the visible words against the accessible name, so they must not run together.
-  for (const part of [name, open, operationSpan]) part.after(" ");
+  for (const part of [name, openRequests, operationSpan]) part.after(" ");
   const icon = appendSvg(element, "svg", "stage-sign", {
     ...ariaHidden,
     viewBox: "-9 -9 18 18",
@@ -139,7 +139,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   let isBrief = false;
   let textUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  const place = ({ pill, label, align, touch }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
+  const applyLayout = ({ pill, label, align, touch }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
     isPlaced = true;
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
@@ -161,7 +161,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeBox(caption, box ? { ...box, x: box.x - pill.x, y: box.y - pill.y } : {});
     writeStyle(caption, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
     setVisible(name, pill.height >= MIN_HEIGHTS.smallName);
-    setVisible(open, !isPlainDetail && pill.height >= MIN_HEIGHTS.open);
+    setVisible(openRequests, !isPlainDetail && pill.height >= MIN_HEIGHTS.open);
     writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
   };
 
@@ -174,8 +174,8 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     const count = `${client.open} active`;
     const request = story.what === "" ? [] : [[story.what, story.words].filter(Boolean).join(": ")];
     // The name begins with the visible text.
-    const facts = open.hidden ? [...request, count] : [count, ...request];
-    writeText(open, count);
+    const facts = openRequests.hidden ? [...request, count] : [count, ...request];
+    writeText(openRequests, count);
     writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
     writeText(operationSpan, isBrief ? "" : story.what);
     writeText(outcome, isBrief ? (story.brief ?? "") : story.words);
@@ -186,5 +186,5 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeAttribute(signPath, "d", STATUS_ICONS[story.sign]);
   };
 
-  return { place, draw, remove: () => element.remove() };
+  return { place: applyLayout, draw, remove: () => element.remove() };
 }

@@ -116,15 +116,15 @@ export function describeCountdown(
   const fraction = totalMs > 0 ? elapsedMs / totalMs : 1;
   const subject = otherCount === 0 ? shownName(replicaId) : `${shownName(replicaId)} +${otherCount}`;
   const progress = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, share: fraction };
-  const left = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, share: 1 - fraction };
+  const remaining = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, share: 1 - fraction };
   switch (kind) {
     case "silence":
       return { subject: `${subject} silent for`, ...progress };
     case "lag":
       return { subject: `${subject} stalled for`, ...progress };
     case "lease":
-      return { subject: `${subject}’s lease ends`, ...left };
+      return { subject: `${subject}’s lease ends`, ...remaining };
     case "demotion":
-      return { subject: `${subject} steps down`, ...left };
+      return { subject: `${subject} steps down`, ...remaining };
   }
 }

@@ -10,7 +10,7 @@ export function createCountdownFigure(parent: Element) {
   const [subject, time] = [appendHtml(element, "span", ""), appendHtml(element, "span", "")];
   const bar = appendHtml(appendHtml(element, "div", "stage-timeout-bar"), "div", "");
 
-  const place = (box: CountdownBox) => {
+  const applyLayout = (box: CountdownBox) => {
     writeBox(element, box);
     writeAttribute(element, "data-large", box.isLarge ? "" : undefined);
   };
@@ -27,5 +27,5 @@ export function createCountdownFigure(parent: Element) {
     writeStyle(bar, "width", `${Math.round(200 * text.share) / 2}%`);
   };
 
-  return { place, draw, remove: () => element.remove() };
+  return { place: applyLayout, draw, remove: () => element.remove() };
 }

@@ -33,7 +33,7 @@ export function createFaultBadge(parent: Element): FaultBadge {
   let box: AnchoredBox | undefined;
   let drawnKey = "";
 
-  const place = ({ x, y, plate }: ReplicaLayout): void => {
+  const applyLayout = ({ x, y, plate }: ReplicaLayout): void => {
     box = plate;
     drawnKey = "";
     if (plate === undefined) return;
@@ -76,5 +76,5 @@ export function createFaultBadge(parent: Element): FaultBadge {
     setExpanded(isOpen);
   };
 
-  return { place, draw };
+  return { place: applyLayout, draw };
 }

@@ -19,15 +19,15 @@ export class FigureSet<Layout, Figure extends { readonly remove: () => void }> {
 
   /** Calls `position` with the figure for each layout, and removes all other figures. */
   placeAll(layouts: readonly Layout[], position: (figure: Figure, layout: Layout) => void): void {
-    const left = new Set(this.#figures.keys());
+    const staleKeys = new Set(this.#figures.keys());
     for (const layout of layouts) {
       const key = this.#keyOf(layout);
       const figure = this.#figures.get(key) ?? this.#create(layout);
       this.#figures.set(key, figure);
-      left.delete(key);
+      staleKeys.delete(key);
       position(figure, layout);
     }
-    for (const key of left) {
+    for (const key of staleKeys) {
       this.#figures.get(key)?.remove();
       this.#figures.delete(key);
     }

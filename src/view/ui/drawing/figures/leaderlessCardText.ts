@@ -45,10 +45,10 @@ interface DetailedCardOptions {
 }
 
 export function detailedLeaderlessCardText(
-  story: LeaderlessViewModel,
+  model: LeaderlessViewModel,
   { words, stale, copies, isTerse, isFull, hasNote }: DetailedCardOptions,
 ): CardText {
-  const { name, isDown, hints, hue, note, late } = story;
+  const { name, isDown, hints, hue, note, late } = model;
   const lag: TextSpan = { text: late === "" || isDown ? "" : `lag ${late}`, look: "stage-badge small" };
   // If that line is not visible, show the hint count in the title.
   const showsHints = !(isFull && hasNote) && hints !== undefined;
@@ -62,7 +62,7 @@ export function detailedLeaderlessCardText(
       ...(isFull ? [] : [lag]),
       showsHints
         ? { text: formatCount(hints.count), look: "strong quiet small", signs: envelope(hue) }
-        : { text: isTerse && !isDown ? "" : stale > 0 ? story.state : words, look: "quiet small" },
+        : { text: isTerse && !isDown ? "" : stale > 0 ? model.state : words, look: "quiet small" },
       buildStaleSpan(stale),
     ],
     note: hasNote ? [...hintSpans, { text: note, look: "faint" }] : [],
@@ -79,8 +79,8 @@ function envelope(hue: number): InlineIcons {
 
 /** One square per replica, filled once the write is on its disk. A bar marks the write quorum. */
 function replicationProgressSpan({ held, all, needed }: ReplicationProgress, hue: number): TextSpan {
-  const left = (index: number) => 11 * index + (needed !== undefined && index >= needed ? 6 : 0);
-  const square = (index: number) => `M${left(index) + 1} 4h8v8h-8z`;
+  const xOf = (index: number) => 11 * index + (needed !== undefined && index >= needed ? 6 : 0);
+  const square = (index: number) => `M${xOf(index) + 1} 4h8v8h-8z`;
   const bar = needed === undefined ? "" : `M${11 * needed + 2.5} 0V16`;
   const hollow = repeatPath(square, 1, held, all - held) + bar;
   return {
@@ -88,7 +88,7 @@ function replicationProgressSpan({ held, all, needed }: ReplicationProgress, hue
     look: "strong small",
     signs: {
       kind: "replicas",
-      width: left(all - 1) + 11,
+      width: xOf(all - 1) + 11,
       height: 16,
       filled: repeatPath(square, 1, 0, held),
       hollow,

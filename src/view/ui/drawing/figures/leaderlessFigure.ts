@@ -17,53 +17,60 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
   const writeFilter = new FlickerFilter();
   let sizes: StageSizes | undefined;
 
-  const place = (replica: ReplicaLayout, next: StageSizes) => {
+  const applyLayout = (replica: ReplicaLayout, next: StageSizes) => {
     sizes = next;
     body.place(replica, next);
     card.place(replica.card, next);
   };
 
   /** Draws the replica. `markedId` is the id of the item that has a frame on every replica. */
-  const draw = (model: LeaderlessViewModel, markedId: string | undefined, attention: ReplicaUiState) => {
+  const draw = (model: LeaderlessViewModel, markedId: string | undefined, uiState: ReplicaUiState) => {
     if (sizes === undefined) return;
     const role = model.isDown || model.apart ? undefined : model.metadataRole;
-    const story = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
-    const { realNow, isUnhurried, glides, isOpen } = attention;
+    const displayModel = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
+    const { realNow, isUnhurried, glides, isOpen } = uiState;
     // A count of all stale items would seem to contradict the followed item's label.
-    const isBehind = gapFilter.isSettled(story.lacks > 0 && !sizes.hidesLog, realNow, isUnhurried);
+    const isBehind = gapFilter.isSettled(displayModel.lacks > 0 && !sizes.hidesLog, realNow, isUnhurried);
     const isUnsettled = writeFilter.isSettled(
-      story.unsettledHue !== undefined || story.copies !== undefined,
+      displayModel.unsettledHue !== undefined || displayModel.copies !== undefined,
       realNow,
       isUnhurried,
     );
-    const stateText = story.state === "" && isUnhurried ? story.lastTask : story.state;
+    const stateText = displayModel.state === "" && isUnhurried ? displayModel.lastTask : displayModel.state;
     body.glyph.draw({
-      name: story.name,
-      isDown: story.isDown,
-      lacks: isBehind ? story.lacks : 0,
-      ranges: isBehind ? story.ranges : story.ranges.map(() => true),
-      hue: isUnsettled ? story.unsettledHue : undefined,
+      name: displayModel.name,
+      isDown: displayModel.isDown,
+      lacks: isBehind ? displayModel.lacks : 0,
+      ranges: isBehind ? displayModel.ranges : displayModel.ranges.map(() => true),
+      hue: isUnsettled ? displayModel.unsettledHue : undefined,
     });
-    card.cells.draw(story.cells, markedId, glides);
-    const replication = isUnsettled ? story.copies : undefined;
-    if (!body.wordsWait(`${stateText} ${replication?.held}`, attention)) {
-      card.widen(story.cells.length * sizes.cellWidth);
+    card.cells.draw(displayModel.cells, markedId, glides);
+    const replication = isUnsettled ? displayModel.copies : undefined;
+    if (!body.wordsWait(`${stateText} ${replication?.held}`, uiState)) {
+      card.widen(displayModel.cells.length * sizes.cellWidth);
       const { detail, isTerse, hasNote } = sizes;
       const isFull = detail === "full";
       // A disc that is too small for the word leaves the count to the card.
-      const stale = isBehind && !story.isDown && !glyphTextMetrics(sizes.disc).hasWord ? story.lacks : 0;
+      const stale = isBehind && !displayModel.isDown && !glyphTextMetrics(sizes.disc).hasWord ? displayModel.lacks : 0;
       const showsLowerRow = isFull || (detail === "short" && isOpen);
       // The followed item's label counts its own hints, and a second count would seem to contradict it.
-      const shownModel = sizes.copy ? { ...story, hints: undefined } : story;
+      const shownModel = sizes.copy ? { ...displayModel, hints: undefined } : displayModel;
       if (detail === "plain") card.say(simpleLeaderlessCardText(shownModel, stale, sizes), false);
       else
         card.say(
-          detailedLeaderlessCardText(story, { words: stateText, stale, copies: replication, isTerse, isFull, hasNote }),
+          detailedLeaderlessCardText(displayModel, {
+            words: stateText,
+            stale,
+            copies: replication,
+            isTerse,
+            isFull,
+            hasNote,
+          }),
           showsLowerRow,
         );
     }
-    body.draw(story, attention);
+    body.draw(displayModel, uiState);
   };
 
-  return { place, draw, card: card.element, remove: body.remove };
+  return { place: applyLayout, draw, card: card.element, remove: body.remove };
 }

@@ -179,7 +179,7 @@ export function buildLeaderlessViewModel(
   const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
   const isIsolated = context.cutOff.has(replicaId);
   const nonVoter = describeNonVoter(replica, []);
-  const story = {
+  const model = {
     apart: nonVoter,
     name,
     isDown: !alive,
@@ -207,7 +207,7 @@ export function buildLeaderlessViewModel(
     cells: written.map((item, index) => cellOf(item, peer.standings[index] ?? "missing", name, context)),
     faults: listMachineFaults(replica),
   };
-  return { ...story, accessibleName: accessibleName(story, isIsolated, ownWrite, peer, context) };
+  return { ...model, accessibleName: accessibleName(model, isIsolated, ownWrite, peer, context) };
 }
 
 function lastTaskOf(replicaId: ReplicaId, ownWrite: WrittenItem | undefined, context: LeaderlessContext): string {
@@ -248,17 +248,17 @@ function cellOf(item: WrittenItem, status: ItemStatus, name: string, context: Le
 }
 
 function accessibleName(
-  story: Omit<LeaderlessViewModel, "accessibleName">,
+  model: Omit<LeaderlessViewModel, "accessibleName">,
   isIsolated: boolean,
   ownWrite: WrittenItem | undefined,
   { ranges, standings, hints }: LeaderlessFrame,
   context: LeaderlessContext,
 ): string {
-  const parts = [`replica ${story.name}`];
-  if (story.isDown) parts.push("down");
+  const parts = [`replica ${model.name}`];
+  if (model.isDown) parts.push("down");
   if (isIsolated) parts.push("isolated");
-  if (story.metadataRole) parts.push(story.metadataRole.spoken);
-  parts.push(story.lacks === 0 ? "up to date" : `missing the newest version of ${plural(story.lacks, "item")}`);
+  if (model.metadataRole) parts.push(model.metadataRole.spoken);
+  parts.push(model.lacks === 0 ? "up to date" : `missing the newest version of ${plural(model.lacks, "item")}`);
   const differingCount = ranges.filter((isEqual) => !isEqual).length;
   if (differingCount > 0) parts.push(`differs in ${differingCount} of ${ranges.length} hash ranges`);
   if (ownWrite !== undefined)
@@ -267,11 +267,11 @@ function accessibleName(
     );
   const conflicts = standings.filter((status) => status === "conflict").length;
   if (conflicts > 0) parts.push(`has conflicting versions of ${plural(conflicts, "item")}`);
-  if (story.hints !== undefined) {
+  if (model.hints !== undefined) {
     const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => to);
-    parts.push(`holds ${plural(story.hints.count, "hint")} for ${formatNames(receivers)}`);
+    parts.push(`holds ${plural(model.hints.count, "hint")} for ${formatNames(receivers)}`);
   }
-  if (story.late !== "") parts.push(`lag ${story.late}`);
-  parts.push(...story.faults.map(({ spoken }) => spoken));
+  if (model.late !== "") parts.push(`lag ${model.late}`);
+  parts.push(...model.faults.map(({ spoken }) => spoken));
   return parts.join(", ");
 }

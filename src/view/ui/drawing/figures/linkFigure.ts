@@ -71,7 +71,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
   let distance = "";
   let drawnKey = "";
 
-  const place = (next: LinkLayout, isTouch: boolean) => {
+  const applyLayout = (next: LinkLayout, isTouch: boolean) => {
     layout = next;
     distance = next.gap === undefined ? "" : formatLatency(micros(next.gap / 2));
     drawnKey = "";
@@ -114,7 +114,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     label.remove();
   };
 
-  return { place, draw, remove };
+  return { place: applyLayout, draw, remove };
 }
 
 /** A key that changes whenever the link must be redrawn. */

@@ -47,7 +47,7 @@ export function readPalette(element: Element): Palette {
     Array.from({ length: GREY_HUE }, (_, index) => colour(`--term-${index + 1}${suffix}`));
   const ink = colour("--ink");
   const font = token("--font") || "sans-serif";
-  const face = `${LABEL_SIZE * (Number.parseFloat(token("--type")) || 1)}px ${font}`;
+  const fontSpec = `${LABEL_SIZE * (Number.parseFloat(token("--type")) || 1)}px ${font}`;
   return {
     surface: colour("--surface"),
     panel: colour("--panel"),
@@ -65,8 +65,8 @@ export function readPalette(element: Element): Palette {
     on: [colour("--on-ink"), ...termColours("-on")],
     edge: [ink, ...termColours("-edge")],
     font,
-    label: `450 ${face}`,
-    strong: `600 ${face}`,
+    label: `450 ${fontSpec}`,
+    strong: `600 ${fontSpec}`,
     grow: readUiScale(element),
   };
 }

@@ -24,7 +24,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const queueFilter = new FlickerFilter();
   let placement: Placement | undefined;
 
-  const place = (replica: ReplicaLayout, sizes: StageSizes, allReplicas: readonly ReplicaLayout[]) => {
+  const applyLayout = (replica: ReplicaLayout, sizes: StageSizes, allReplicas: readonly ReplicaLayout[]) => {
     const namesFollower = allReplicas.filter(({ own }) => own === undefined).length <= SMALL_CLUSTER_SIZE;
     placement = { replica, sizes, namesFollower };
     body.place(replica, sizes);
@@ -32,27 +32,27 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
     card.labelCells(replica === allReplicas[0] ? "log" : "");
   };
 
-  const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
+  const draw = (model: ReplicaViewModel, strip: LogFigureView, uiState: ReplicaUiState) => {
     if (placement === undefined) return;
     const { sizes, replica, namesFollower } = placement;
     const { detail, isTerse, backlogLines, textSize, hasNote, cellWidth } = sizes;
-    const { realNow, isUnhurried, glides, isOpen, gone } = attention;
+    const { realNow, isUnhurried, glides, isOpen, gone } = uiState;
     const isPlainDetail = detail === "plain";
     // A learner's ring fills up as it catches up.
-    body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined, !namesFollower);
+    body.glyph.draw(model, model.apart?.isRemoved === false ? model.apart.share : undefined, !namesFollower);
     card.cells.draw(strip, glides);
-    writeAttributes(card.cells.rule, { class: story.isLossPending ? "stage-at-risk" : "lost" });
-    const lag = lagFilter.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
-    const queueDepth = queueFilter.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
-    const textKey = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
-    if (!body.wordsWait(textKey, attention)) {
+    writeAttributes(card.cells.rule, { class: model.isLossPending ? "stage-at-risk" : "lost" });
+    const lag = lagFilter.isSettled(model.lag !== "", realNow, isUnhurried) ? model.lag : "";
+    const queueDepth = queueFilter.isSettled(model.queueDepth > 0, realNow, isUnhurried) ? model.queueDepth : 0;
+    const textKey = `${model.shape} ${model.roleWords} ${model.votes?.held} ${model.note.kind} ${model.doomed} ${gone} ${model.apart?.isRemoved}`;
+    if (!body.wordsWait(textKey, uiState)) {
       // The name of the log follows its last cell, which is not always at the end of the row.
       const cells = isPlainDetail ? strip.terms.findLastIndex((term) => term > 0) + 1 : strip.cells.length;
       card.widen(cells * cellWidth);
       const [isFull, hasLossLine] = [detail === "full", replica.lossNote !== undefined];
       const facts = { lag, queueDepth, isTerse };
       const text = isPlainDetail
-        ? simpleCardText(story, {
+        ? simpleCardText(model, {
             ...facts,
             backlogLines,
             textSize,
@@ -62,11 +62,11 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
             hasCopyLabel: sizes.copy !== undefined,
             namesFollower: namesFollower && !sizes.hidesLog,
           })
-        : detailedCardText(story, { ...facts, isFull, hasNote });
+        : detailedCardText(model, { ...facts, isFull, hasNote });
       card.say(text, isPlainDetail ? hasLossLine : isFull || (detail === "short" && isOpen));
     }
-    body.draw(story, attention);
+    body.draw(model, uiState);
   };
 
-  return { place, draw, card: card.element, remove: body.remove };
+  return { place: applyLayout, draw, card: card.element, remove: body.remove };
 }

@@ -37,11 +37,11 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const cells = makeCells(drawing);
   const name = appendHtml(appendHtml(log, "span", "stage-log-name"), "span", "");
   const backlog = createTextLine(element, "stage-backlog");
-  const lower = appendHtml(element, "span", "stage-lower");
-  const note = createTextLine(lower, "stage-note");
-  const row = createTextLine(lower, "stage-row");
+  const detailsElement = appendHtml(element, "span", "stage-lower");
+  const note = createTextLine(detailsElement, "stage-note");
+  const row = createTextLine(detailsElement, "stage-row");
 
-  const place = (
+  const applyLayout = (
     { owner, side, align, lower: expandedBox, ...box }: CardPlacement,
     sizes: StageSizes,
     lossNote?: Box,
@@ -50,7 +50,7 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
     // All places in a replica are measured from its centre.
     writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
     const lowerBox = detail === "short" ? expandedBox : lossNote;
-    writeBox(lower, lowerBox ? { x: lowerBox.x - box.x, y: lowerBox.y - box.y, width: lowerBox.width } : {});
+    writeBox(detailsElement, lowerBox ? { x: lowerBox.x - box.x, y: lowerBox.y - box.y, width: lowerBox.width } : {});
     writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
     writeAttribute(element, "data-terse", isTerse ? "" : undefined);
     writeAttributes(element, { "data-follows": sizes.copy && "", "data-hides-log": sizes.hidesLog ? "" : undefined });
@@ -77,8 +77,8 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
     writeAttribute(element, "data-untitled", text.title.length === 0 ? "" : undefined);
     note.say(text.note);
     row.say(text.row);
-    setVisible(lower, isOpen);
+    setVisible(detailsElement, isOpen);
   };
 
-  return { element, drawing, cells, place, widen, labelCells, say: setText };
+  return { element, drawing, cells, place: applyLayout, widen, labelCells, say: setText };
 }

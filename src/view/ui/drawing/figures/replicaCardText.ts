@@ -29,40 +29,40 @@ interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
 }
 
 /** The plain drawing shows only the replica's state and problems. */
-export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions): CardText {
+export function simpleCardText(model: ReplicaViewModel, facts: SimpleCardOptions): CardText {
   const { queueDepth, missing, gone, hasGoneLine, isTerse } = facts;
-  const hasQueue = queueDepth > 0 && (story.late !== "" || (missing > 0 && !isTerse));
+  const hasQueue = queueDepth > 0 && (model.late !== "" || (missing > 0 && !isTerse));
   const queue: TextSpan = {
     text: hasQueue ? `queue ${formatCount(queueDepth)}` : "",
-    look: story.late === "" ? "faint" : "",
-    signs: hasQueue && hasQueueLine(facts) ? buildQueueBlocks(queueDepth, story.owedByDead, facts.textSize) : undefined,
+    look: model.late === "" ? "faint" : "",
+    signs: hasQueue && hasQueueLine(facts) ? buildQueueBlocks(queueDepth, model.owedByDead, facts.textSize) : undefined,
   };
   const showsLostInline = gone > 0 && !hasGoneLine;
-  const loss = showsLostInline ? lostWritesSpan(story.name, gone, true) : buildLossSpan(story);
-  const state = stateOf(story);
+  const loss = showsLostInline ? lostWritesSpan(model.name, gone, true) : buildLossSpan(model);
+  const state = stateOf(model);
   // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority, or an old
   // leader whose writes are only at risk.
-  const keepsRole = hasMajority(story) || (state === "old leader" && story.isLossPending);
+  const keepsRole = hasMajority(model) || (state === "old leader" && model.isLossPending);
   const isLossFirst = (showsLostInline || (isTerse && !keepsRole)) && loss.text !== "";
   // In a title that it shares with the queue, a follower's problems matter more than its role.
   const hidesState =
     isLossFirst || (state === "follower" && (!facts.namesFollower || (loss.text !== "" && !hasBacklogSpace(facts))));
   const title: readonly TextSpan[] = [
-    ...(hidesState ? [] : withVoters(state, story, isTerse)),
+    ...(hidesState ? [] : withVoters(state, model, isTerse)),
     loss,
-    { text: story.apart?.received ?? "", look: "faint small" },
+    { text: model.apart?.received ?? "", look: "faint small" },
     {
-      text: story.shape === "dead" && story.apart?.isRemoved === false ? story.apart.words : "",
+      text: model.shape === "dead" && model.apart?.isRemoved === false ? model.apart.words : "",
       look: "faint small",
     },
-    { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
+    { text: model.answering.length === 1 ? `needs ${model.answering[0]?.needed}` : "", look: "faint small" },
   ];
   // That a replica is down, or still leads a majority after a membership change, matters more
   // than how far it is behind.
-  const keepsTitle = (story.shape === "dead" || hasMajority(story)) && !hasBacklogSpace(facts);
+  const keepsTitle = (model.shape === "dead" || hasMajority(model)) && !hasBacklogSpace(facts);
   return {
-    ...arrangeBacklog(title, keepsTitle ? "" : story.late, queue, facts),
-    note: hasGoneLine ? [lostWritesSpan(story.name, gone, facts.hasCopyLabel === true)] : [],
+    ...arrangeBacklog(title, keepsTitle ? "" : model.late, queue, facts),
+    note: hasGoneLine ? [lostWritesSpan(model.name, gone, facts.hasCopyLabel === true)] : [],
     row: [],
   };
 }
@@ -79,7 +79,7 @@ function buildQueueBlocks(depth: number, isBlocked: boolean, textSize: number): 
   const count = Math.min(depth, MAX_QUEUE_BLOCKS + 2 - formatCount(depth).length);
   const [step, height] = [Math.round(textSize / 2), textSize - 3];
   const blocks = repeatPath((x) => `M${x + 0.5} 0.5h${step - 3}v${height - 1}h${3 - step}z`, step, 0, count);
-  return signs("pips", step * count - 2, height, isBlocked ? "" : blocks, isBlocked ? blocks : "");
+  return createIcons("pips", step * count - 2, height, isBlocked ? "" : blocks, isBlocked ? blocks : "");
 }
 
 /** Width and height of the voter icons, next to a word or on their own. */
@@ -98,14 +98,14 @@ function hasMajority({ answering }: ReplicaViewModel): boolean {
 }
 
 /** The text about the state of a replica: its role, its votes, or that it is down. */
-function stateOf(story: ReplicaViewModel): string {
-  if (story.apart && (story.apart.isRemoved || story.shape === "follower")) return story.apart.words;
-  if (story.shape === "dead") return `${story.name} is down`;
-  if (story.votes !== undefined) return `${story.votes.held} of ${story.votes.needed} votes`;
+function stateOf(model: ReplicaViewModel): string {
+  if (model.apart && (model.apart.isRemoved || model.shape === "follower")) return model.apart.words;
+  if (model.shape === "dead") return `${model.name} is down`;
+  if (model.votes !== undefined) return `${model.votes.held} of ${model.votes.needed} votes`;
   // After an unsafe membership change, an old leader may still have a majority. The short label leaves space to show
   // that.
-  if (story.shape === "leader") return story.roleWords === "leader" || hasMajority(story) ? "leader" : "old leader";
-  return story.shape;
+  if (model.shape === "leader") return model.roleWords === "leader" || hasMajority(model) ? "leader" : "old leader";
+  return model.shape;
 }
 
 /** Beyond this many lost writes, only some are drawn and the text gives the total. */
@@ -121,7 +121,7 @@ function lostWritesSpan(name: string, lostCount: number, isCompact: boolean): Te
   return {
     text: isCompact ? `× ${lostCount} lost` : `only ${name} had ${subject}`,
     look: "lost strong small",
-    signs: signs("cross", 14 * iconCount, 14, "", repeatPath(square, 14, 0, iconCount)),
+    signs: createIcons("cross", 14 * iconCount, 14, "", repeatPath(square, 14, 0, iconCount)),
   };
 }
 
@@ -133,52 +133,52 @@ interface DetailedCardOptions extends ReplicaBacklog {
 }
 
 /** Protocol marks show all of a replica's metrics. */
-export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOptions): CardText {
+export function detailedCardText(model: ReplicaViewModel, facts: DetailedCardOptions): CardText {
   const { lag, queueDepth, isFull, hasNote } = facts;
-  const showsNote = hasNote || story.note.kind !== "plain";
-  const { apart } = story;
+  const showsNote = hasNote || model.note.kind !== "plain";
+  const { apart } = model;
   if (apart !== undefined && facts.isTerse) return { title: [{ text: apart.words, look: "small" }], note: [], row: [] };
   // With one line below the log, a long lag takes that line, and writes at risk move to the title.
-  if (isFull && !hasNote && story.late !== "" && story.note.kind === "doomed")
+  if (isFull && !hasNote && model.late !== "" && model.note.kind === "doomed")
     return {
-      title: [...buildDetailedTitle(story, facts), buildLossSpan(story)],
+      title: [...buildDetailedTitle(model, facts), buildLossSpan(model)],
       note: [],
-      row: rowOf(story, lag, queueDepth),
+      row: rowOf(model, lag, queueDepth),
     };
   return {
-    title: buildDetailedTitle(story, facts),
-    note: showsNote ? [recordWord(story)] : [],
-    row: hasNote || !showsNote ? rowOf(story, isFull ? lag : "", queueDepth) : [],
+    title: buildDetailedTitle(model, facts),
+    note: showsNote ? [recordWord(model)] : [],
+    row: hasNote || !showsNote ? rowOf(model, isFull ? lag : "", queueDepth) : [],
   };
 }
 
 /** A small card leaves the name to the glyph, and uses the space for the role, lag and queue. */
-function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions): readonly TextSpan[] {
+function buildDetailedTitle(model: ReplicaViewModel, facts: DetailedCardOptions): readonly TextSpan[] {
   const { lag, queueDepth, isFull, isTerse } = facts;
-  const { apart, answering, shape } = story;
+  const { apart, answering, shape } = model;
   const showsLag = !isFull && lag !== "";
-  if (showsLag && !isTerse && story.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(story))
+  if (showsLag && !isTerse && model.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(model))
     return [
       { text: `lag ${lag}`, look: "stage-badge small" },
       {
-        text: queueDepth > 0 ? `${story.owedByDead ? "missing" : "queue"} ${formatCount(queueDepth)}` : "",
+        text: queueDepth > 0 ? `${model.owedByDead ? "missing" : "queue"} ${formatCount(queueDepth)}` : "",
         look: "strong small",
       },
     ];
   const showsRole = (isFull || shape === "dead") && !apart?.isRemoved;
-  const queue = `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
+  const queue = `${model.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
   return [
-    { text: showsRole ? story.name : "", look: "stage-name" },
+    { text: showsRole ? model.name : "", look: "stage-name" },
     { text: "", signs: answering.length === 0 ? undefined : buildQuorumIcons(answering, isTerse ? 52 : 84, 20) },
-    { text: apart?.words ?? (showsLag && shape === "follower" ? "" : titleState(story, facts)), look: "quiet small" },
+    { text: apart?.words ?? (showsLag && shape === "follower" ? "" : titleState(model, facts)), look: "quiet small" },
     { text: showsLag ? lag : "", look: "stage-badge" },
     { text: showsLag && queueDepth > 0 ? queue : "", look: "quiet strong small" },
   ];
 }
 
 /** A card without a line for the votes of a candidate counts them in its title. */
-function titleState(story: ReplicaViewModel, { isFull, isTerse }: DetailedCardOptions): string {
-  const { votes, shape, roleWords } = story;
+function titleState(model: ReplicaViewModel, { isFull, isTerse }: DetailedCardOptions): string {
+  const { votes, shape, roleWords } = model;
   if (votes !== undefined && !isFull) return `${votes.held} of ${votes.needed} votes`;
   if (!isTerse || shape === "leader") return roleWords;
   return shape === "dead" ? "down" : shape;
@@ -191,21 +191,21 @@ function recordWord({ note, isLossPending }: ReplicaViewModel): TextSpan {
     return {
       text,
       look: isLossPending ? "warning strong" : "lost strong",
-      signs: signs("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9"),
+      signs: createIcons("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9"),
     };
   const bar = (fraction: number) => `M0 0H${56 * Math.max(0, Math.min(1, fraction))}V7H0Z`;
-  return { text, look: "faint", signs: signs("progress", 56, 7, bar(note.share), bar(1)) };
+  return { text, look: "faint", signs: createIcons("progress", 56, 7, bar(note.share), bar(1)) };
 }
 
 /** The last line of a full card: lag, queue and votes. */
-function rowOf(story: ReplicaViewModel, lag: string, queueDepth: number): readonly TextSpan[] {
-  const { votes, owedByDead, hue, unapplied } = story;
+function rowOf(model: ReplicaViewModel, lag: string, queueDepth: number): readonly TextSpan[] {
+  const { votes, owedByDead, hue, unapplied } = model;
   const badge = { text: lag === "" ? "" : `lag ${lag}`, look: "stage-badge" };
   if (votes !== undefined) {
     const iconCount = Math.max(votes.needed, votes.held);
     const diamond = (x: number) => `M${x + 8} 1l7 7l-7 7l-7-7Z`;
     const filledPath = repeatPath(diamond, 19, 0, votes.held);
-    const icons = signs(
+    const icons = createIcons(
       "votes",
       19 * iconCount,
       16,
@@ -223,10 +223,10 @@ function rowOf(story: ReplicaViewModel, lag: string, queueDepth: number): readon
       { text: "", look: "quiet", signs: buildQueueBlocks(queueDepth, owedByDead, SMALL_TEXT_SIZE) },
     ];
   if (unapplied !== "") return [badge, { text: unapplied, look: "faint" }];
-  return [badge, { text: story.shape === "follower" && lag === "" ? "up to date" : "", look: "faint" }];
+  return [badge, { text: model.shape === "follower" && lag === "" ? "up to date" : "", look: "faint" }];
 }
 
-function signs(
+function createIcons(
   kind: InlineIcons["kind"],
   width: number,
   height: number,

@@ -53,7 +53,7 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
   let nameUpdatedAt = Number.NEGATIVE_INFINITY;
   let lastTextUpdate: { at: number; key: string } | undefined;
 
-  const place = (layout: ReplicaLayout, sizes: StageSizes): void => {
+  const applyLayout = (layout: ReplicaLayout, sizes: StageSizes): void => {
     writeBox(element, { x: layout.x, y: layout.y });
     writeStyle(element, "--touch", `${Math.round(layout.touch)}px`);
     faultBadge.place(layout);
@@ -84,5 +84,5 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
     writeAttribute(element, "aria-label", [accessibleName, indexText, copyText].filter(Boolean).join(", "));
   };
 
-  return { element, glyph, place, wordsWait: isTextThrottled, draw, remove: () => element.remove() };
+  return { element, glyph, place: applyLayout, wordsWait: isTextThrottled, draw, remove: () => element.remove() };
 }

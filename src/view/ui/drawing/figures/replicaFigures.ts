@@ -83,9 +83,9 @@ export class ReplicaFigures {
     for (const replica of frame.replicas) {
       const { replicaId, peer } = replica;
       if (peer === undefined) continue;
-      const attention = uiStateOf(replicaId);
-      const markedId = attention.isUnhurried ? context.newest?.id : undefined;
-      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), markedId, attention);
+      const uiState = uiStateOf(replicaId);
+      const markedId = uiState.isUnhurried ? context.newest?.id : undefined;
+      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), markedId, uiState);
     }
   }
 
@@ -97,8 +97,8 @@ export class ReplicaFigures {
       const { commitIndex, lastApplied } = replica.status;
       const { strip: cells, lastLogIndex, doomedCount } = replica;
       const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, doomedCount, terms, hues: cluster.hues };
-      const story = buildReplicaViewModel(replica, cluster, virtualNow);
-      this.#followers.of(replica.replicaId)?.draw(story, strip, uiStateOf(replica.replicaId));
+      const model = buildReplicaViewModel(replica, cluster, virtualNow);
+      this.#followers.of(replica.replicaId)?.draw(model, strip, uiStateOf(replica.replicaId));
     }
   }
 }

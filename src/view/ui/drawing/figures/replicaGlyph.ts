@@ -77,44 +77,44 @@ export function createReplicaGlyph(parent: Element) {
    * large cluster, every term is a bare number unless the word fits a candidate too.
    */
   const draw = (
-    story: Pick<ReplicaViewModel, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
+    model: Pick<ReplicaViewModel, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
     copyProgress?: number,
     isLargeCluster = false,
   ) => {
     if (sizes === undefined) return;
     const { disc, diamond, detail } = sizes;
     // The plain picture shows a countdown only after a heartbeat has been missed.
-    const hidesCountdown = detail === "plain" && (story.countdown ?? 0) > HEALTHY_COUNTDOWN;
-    const left = hidesCountdown || copyProgress !== undefined ? 0 : story.countdown;
-    const steps = left === undefined ? undefined : Math.ceil(left * COUNTDOWN_STEPS);
-    const isLast = left !== undefined && left < COUNTDOWN_WARNING;
-    const key = `${story.shape} ${story.term} ${story.hue} ${story.name} ${steps} ${isLast} ${copyProgress} ${isLargeCluster}`;
+    const hidesCountdown = detail === "plain" && (model.countdown ?? 0) > HEALTHY_COUNTDOWN;
+    const remaining = hidesCountdown || copyProgress !== undefined ? 0 : model.countdown;
+    const steps = remaining === undefined ? undefined : Math.ceil(remaining * COUNTDOWN_STEPS);
+    const isLast = remaining !== undefined && remaining < COUNTDOWN_WARNING;
+    const key = `${model.shape} ${model.term} ${model.hue} ${model.name} ${steps} ${isLast} ${copyProgress} ${isLargeCluster}`;
     if (key === drawnKey) return;
     drawnKey = key;
-    writeAttribute(element, "data-shape", story.shape);
-    writeAttribute(element, "data-hue", story.hue ?? defaultTermHue(story.term));
-    writeAttribute(body, "d", story.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
+    writeAttribute(element, "data-shape", model.shape);
+    writeAttribute(element, "data-hue", model.hue ?? defaultTermHue(model.term));
+    writeAttribute(body, "d", model.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
     // A closed ring would look like the leader's.
-    setVisible(arrived, copyProgress !== undefined && copyProgress < 1 && story.shape !== "dead");
+    setVisible(arrived, copyProgress !== undefined && copyProgress < 1 && model.shape !== "dead");
     writeAttribute(arrived, "stroke-dasharray", `${(copyProgress ?? 0).toFixed(3)} 2`);
-    setVisible(track, left !== undefined && (copyProgress === undefined || story.shape !== "dead"));
-    setVisible(countdown, left !== undefined && left > 0);
+    setVisible(track, remaining !== undefined && (copyProgress === undefined || model.shape !== "dead"));
+    setVisible(countdown, remaining !== undefined && remaining > 0);
     if (steps !== undefined) {
       writeAttribute(countdown, "stroke-dasharray", `${(steps / COUNTDOWN_STEPS).toFixed(4)} 2`);
       writeAttribute(countdown, "data-last", isLast ? "" : undefined);
     }
-    const isDead = story.shape === "dead";
-    const label = `term ${story.term}`;
+    const isDead = model.shape === "dead";
+    const label = `term ${model.term}`;
     const { hasNumber, hasWord, hasShortWord, nameAt, termAt } =
-      story.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(disc);
-    const fitsShortWord = hasShortWord && story.term < 10;
+      model.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(disc);
+    const fitsShortWord = hasShortWord && model.term < 10;
     writeAttribute(name, "y", nameAt);
     writeAttribute(term, "y", termAt);
     setVisible(name, !isDead);
     setVisible(term, !isDead && hasNumber);
-    writeText(name, story.name);
+    writeText(name, model.name);
     const hidesTerm = isLargeCluster && !diamondTextMetrics(sizes, "term 99").hasWord;
-    writeText(term, (hasWord || fitsShortWord) && !hidesTerm ? label : String(story.term));
+    writeText(term, (hasWord || fitsShortWord) && !hidesTerm ? label : String(model.term));
   };
 
   return { element, resize, draw };

@@ -157,7 +157,7 @@ export function buildReplicaViewModel(
   const rows = isCampaigning ? tallyVoters(replica, cluster.frame, status.votes) : [];
   const [weakestTally] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
   const votes = weakestTally && { held: weakestTally.held, needed: weakestTally.needed };
-  const story = {
+  const model = {
     name: shownName(replica.replicaId),
     shape,
     term: status.currentTerm,
@@ -182,7 +182,7 @@ export function buildReplicaViewModel(
       mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? formatDuration(replica.lag) : "",
     faults: listMachineFaults(replica),
   };
-  return { ...story, accessibleName: accessibleName(story, replica, cluster) };
+  return { ...model, accessibleName: accessibleName(model, replica, cluster) };
 }
 
 /** The shape of a replica's disc for its role. */
@@ -244,11 +244,11 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
 }
 
 function accessibleName(
-  story: Omit<ReplicaViewModel, "accessibleName">,
+  model: Omit<ReplicaViewModel, "accessibleName">,
   replica: ReplicaFrame,
   { leftOut, frame: { controller } }: ClusterContext,
 ): string {
-  const { name, roleWords, term, votes, lag, faults, apart, answering } = story;
+  const { name, roleWords, term, votes, lag, faults, apart, answering } = model;
   const parts = [`replica ${name}`, roleWords, `term ${term}`];
   if (controller)
     parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
@@ -256,7 +256,7 @@ function accessibleName(
   if (replica.alive && replica.status.takeover) parts.push("taking over");
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
-  if (lag !== "" && story.late !== "" && story.queueDepth > 0) parts.push(`queue ${formatCount(story.queueDepth)}`);
+  if (lag !== "" && model.late !== "" && model.queueDepth > 0) parts.push(`queue ${formatCount(model.queueDepth)}`);
   parts.push(...faults.map(({ spoken }) => spoken));
   if (replica.doomedCount > 0) parts.push(`${plural(replica.doomedCount, "acknowledged write")} will be rolled back`);
   // The log of a newcomer ends before entry 0 until its snapshot has arrived.

@@ -56,15 +56,15 @@ function signFigure(parent: Element) {
   parent.prepend(element);
   const filled = appendSvg(element, "path", "filled");
   const hollow = appendSvg(element, "path", "hollow");
-  return (signs: InlineIcons | undefined) => {
-    setVisible(element, signs !== undefined);
-    if (signs === undefined) return;
-    const { kind, width, height, hue, isCentred = false } = signs;
+  return (icons: InlineIcons | undefined) => {
+    setVisible(element, icons !== undefined);
+    if (icons === undefined) return;
+    const { kind, width, height, hue, isCentred = false } = icons;
     const corner = isCentred ? `${-width / 2} ${-height / 2}` : "0 0";
     const viewBox = `${corner} ${width} ${height}`;
     writeAttributes(element, { class: `stage-signs stage-${kind}`, width, height, viewBox, "data-hue": hue });
-    writeAttribute(hollow, "d", signs.hollow);
-    writeAttribute(filled, "d", signs.filled);
+    writeAttribute(hollow, "d", icons.hollow);
+    writeAttribute(filled, "d", icons.filled);
   };
 }
 

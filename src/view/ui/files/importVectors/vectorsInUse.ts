@@ -21,16 +21,16 @@ function datasetsOf({ inputs, siblings = [] }: SavedRun): readonly DatasetName[]
 }
 
 function listNeededDatasets({ config, branches, undoRuns, redoRuns }: ViewState): readonly DatasetName[] {
-  const open = config === undefined ? [] : [config.workload.dataset];
+  const openDatasets = config === undefined ? [] : [config.workload.dataset];
   const branchDatasets = branches.map(({ inputs }) => inputs.config.workload.dataset);
-  return [...open, ...branchDatasets, ...[...undoRuns, ...redoRuns].flatMap(datasetsOf)];
+  return [...openDatasets, ...branchDatasets, ...[...undoRuns, ...redoRuns].flatMap(datasetsOf)];
 }
 
 /** Removes unused vectors from memory. The session knows the open run before the first frame arrives. */
 async function unloadUnused({ session, store }: AppServices, openingDatasets: Iterable<DatasetName>): Promise<void> {
-  const open = await session.inputs().catch(() => undefined);
-  if (open === undefined) return;
-  unloadAllBut([open.inputs.config.workload.dataset, ...listNeededDatasets(store.getState()), ...openingDatasets]);
+  const openRun = await session.inputs().catch(() => undefined);
+  if (openRun === undefined) return;
+  unloadAllBut([openRun.inputs.config.workload.dataset, ...listNeededDatasets(store.getState()), ...openingDatasets]);
 }
 
 function trackUsage(services: AppServices): VectorsInUse {
@@ -40,12 +40,12 @@ function trackUsage(services: AppServices): VectorsInUse {
     clearTimeout(timer);
     timer = setTimeout(() => void unloadUnused(services, openingDatasets), UNLOAD_DELAY_MS);
   };
-  services.store.subscribe((now, previous) => {
+  services.store.subscribe((current, previous) => {
     const isSame =
-      now.config === previous.config &&
-      now.branches === previous.branches &&
-      now.undoRuns === previous.undoRuns &&
-      now.redoRuns === previous.redoRuns;
+      current.config === previous.config &&
+      current.branches === previous.branches &&
+      current.undoRuns === previous.undoRuns &&
+      current.redoRuns === previous.redoRuns;
     if (!isSame) scheduleUnload();
   });
   const usage = { opening: openingDatasets, lookAgain: scheduleUnload };

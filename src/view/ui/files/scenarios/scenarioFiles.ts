@@ -76,9 +76,9 @@ function formatWarnings(name: string, [first, ...otherWarnings]: readonly string
 /** Parses and compiles a scenario file, or says why it cannot be opened. `name` appears in the messages. */
 export function parseScenarioRun(text: string, name: string, choices: ScenarioOverrides = {}): FileRun | LoadFailure {
   if (text.length > MAX_SCENARIO_BYTES) return { problem: `“${name}” is too large for a scenario file.` };
-  const checked = parseScenarioText(text);
-  if (!checked.ok) return { problem: `“${name}” cannot be opened: ${checked.problem}` };
-  const file = applyOverrides(checked.value, choices);
+  const checkResult = parseScenarioText(text);
+  if (!checkResult.ok) return { problem: `“${name}” cannot be opened: ${checkResult.problem}` };
+  const file = applyOverrides(checkResult.value, choices);
   const compiled = compileScenario(file, { goesOn: true });
   const inputsResult = scenarioToInputs(file);
   if (!compiled.ok || !inputsResult.ok) {
@@ -94,7 +94,7 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
   // Skip warnings about settings: lessons and puzzles use bad ones on purpose, and an exported run's author has seen
   // them.
   const isAuthored = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
-  const warning = formatWarnings(name, [...checked.warnings, ...(isAuthored ? [] : compiled.value.warnings)]);
+  const warning = formatWarnings(name, [...checkResult.warnings, ...(isAuthored ? [] : compiled.value.warnings)]);
   if (puzzle !== undefined) {
     return { ...createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed), warning };
   }

@@ -39,9 +39,9 @@ export function usePaletteShortcut(services: AppServices): void {
       }
     };
     // Keep what the user types while the palette is loading.
-    const unsubscribe = store.subscribe((now, previous) => {
-      if (now.dialog === previous.dialog) return;
-      if (now.dialog?.kind === "palette") startTypeAhead();
+    const unsubscribe = store.subscribe((current, previous) => {
+      if (current.dialog === previous.dialog) return;
+      if (current.dialog?.kind === "palette") startTypeAhead();
       else if (previous.dialog?.kind === "palette") takeBufferedTyping();
     });
     window.addEventListener("keydown", onKey, true);

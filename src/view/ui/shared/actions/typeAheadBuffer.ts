@@ -45,8 +45,8 @@ export function bufferKey(event: KeyboardEvent): void {
  * buffer.
  */
 export function installTypeAhead(store: ViewStore, signal: AbortSignal): void {
-  const stop = store.subscribe((now, previous) => {
-    if (now.searchFocusRequests > previous.searchFocusRequests) startTypeAhead();
+  const stop = store.subscribe((current, previous) => {
+    if (current.searchFocusRequests > previous.searchFocusRequests) startTypeAhead();
   });
   window.addEventListener("keydown", bufferKey, { capture: true, signal });
   window.addEventListener("pointerdown", takeBufferedTyping, { capture: true, signal });

@@ -59,7 +59,7 @@ function keepFocusInNarration(): () => void {
  */
 export function useFocusRecovery(layoutKey: string): void {
   const last = useRef<Element>(undefined);
-  const left = useRef(new Map<string, Element>());
+  const focusByLayout = useRef(new Map<string, Element>());
   const lastLayoutKey = useRef(layoutKey);
   useEffect(keepFocusInNarration, []);
   useEffect(() => {
@@ -73,7 +73,7 @@ export function useFocusRecovery(layoutKey: string): void {
   useLayoutEffect(() => {
     const { current: focusedElement } = last;
     if (lastLayoutKey.current === layoutKey) return undefined;
-    if (focusedElement !== undefined) left.current.set(lastLayoutKey.current, focusedElement);
+    if (focusedElement !== undefined) focusByLayout.current.set(lastLayoutKey.current, focusedElement);
     lastLayoutKey.current = layoutKey;
     if (focusedElement === undefined) return undefined;
     // The new part may move the focus itself, so this waits until it has been drawn.
@@ -81,7 +81,7 @@ export function useFocusRecovery(layoutKey: string): void {
       const { activeElement } = document;
       const isLost = !focusedElement.isConnected && activeElement === document.body;
       if (!isLost && !(activeElement === focusedElement && focusedElement.matches(STORY_BUTTON_SELECTOR))) return;
-      if (focusOn(findCurrentElement(left.current.get(layoutKey)))) return;
+      if (focusOn(findCurrentElement(focusByLayout.current.get(layoutKey)))) return;
       FALLBACK_SELECTORS.some((selector) => focusOn(document.querySelector(selector)));
     });
     return () => clearTimeout(timer);

@@ -13,7 +13,7 @@ export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize
   const services = useServices();
   const close = useCloseDialog();
   const shardingLock = useView(whyShardingIsLocked);
-  const [open, setOpen] = useState<OpenCluster>();
+  const [openCluster, setOpenCluster] = useState<OpenCluster>();
   useEffect(() => {
     let isMounted = true;
     void notifyOnError(services, async () => {
@@ -21,25 +21,25 @@ export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize
       return { config, setup: describeConfig(config) };
     }).then((loaded) => {
       if (isMounted && loaded === undefined) close();
-      else if (isMounted) setOpen(loaded);
+      else if (isMounted) setOpenCluster(loaded);
     });
     return () => {
       isMounted = false;
     };
   }, [services, close]);
-  if (open === undefined) return null;
+  if (openCluster === undefined) return null;
   return (
     <ClusterFormDialog
       title="Describe your cluster"
       description="Start a new run with this cluster. Undo brings the current run back."
-      initial={{ name: "", setup: open.setup }}
+      initial={{ name: "", setup: openCluster.setup }}
       purpose="stage"
       prefilled={size && { shards: String(size.shards), machines: String(size.machines) }}
       shardingLock={shardingLock}
       submitLabel="Start"
       onSubmit={({ setup }) => {
         close();
-        void notifyOnError(services, () => startCluster(services, open, setup));
+        void notifyOnError(services, () => startCluster(services, openCluster, setup));
       }}
       onClose={close}
     />

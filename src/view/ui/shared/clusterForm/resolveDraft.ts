@@ -63,9 +63,9 @@ export interface ResolvedDraft {
 function readQuorums(reader: FieldReader, draft: ClusterDraft, previous: RunConfig, config: RunConfig): RunConfig {
   const { replicaCount } = config.cluster;
   const previousDefaults = buildSystemDefaults(draft, previous.cluster.replicaCount).cluster;
-  const now = buildSystemDefaults(draft, replicaCount).cluster;
+  const defaults = buildSystemDefaults(draft, replicaCount).cluster;
   const follow = (key: "writeQuorum" | "readQuorum"): number =>
-    previous.cluster[key] === previousDefaults[key] ? now[key] : config.cluster[key];
+    previous.cluster[key] === previousDefaults[key] ? defaults[key] : config.cluster[key];
   const tooLargeText = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
   // While the replica count is wrong, it cannot limit W.
   const limit = reader.problems.replicas === undefined ? replicaCount : MAX_REPLICAS;
@@ -196,15 +196,15 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
     ? initial
     : addSettings(reader, encodeSetup(expandedFile, draft, previous, config), draft, config, groups);
   if (Object.keys(problems).length > 0) return refused;
-  const checked = checkSetup(setup);
-  if (!checked.ok) return { ...refused, problems: { system: checked.problem } };
-  const result = configOfSetup(checked.value);
+  const checkResult = checkSetup(setup);
+  if (!checkResult.ok) return { ...refused, problems: { system: checkResult.problem } };
+  const result = configOfSetup(checkResult.value);
   const defaults = buildSystemDefaults(first, oldSize.replicas, previous.shards !== undefined);
   const dropped = listDroppedSettings(previous, defaults, { ...placedConfig, workload: result.workload });
   const warnings = [
-    ...warnAboutDatabase(scenarioOfSetup(checked.value), result),
+    ...warnAboutDatabase(scenarioOfSetup(checkResult.value), result),
     ...warnAboutMajority(result),
     ...listWarnings(result, purpose),
   ];
-  return { texts, choices, problems, setup: checked.value, dropped, warnings: warnings.concat(warning ?? []) };
+  return { texts, choices, problems, setup: checkResult.value, dropped, warnings: warnings.concat(warning ?? []) };
 }

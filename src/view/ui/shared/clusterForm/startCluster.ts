@@ -45,12 +45,12 @@ export function stepReplicaCount(services: AppServices, delta: number): Promise<
     const openConfig = await readOpenConfig(services);
     const { inputs } = await services.session.inputs();
     // After a quick earlier step, no frame shows the new run yet.
-    const open = inputs.commands.length === 0 ? inputs.config : openConfig;
-    const replicaCount = open.cluster.replicaCount + delta;
-    const { setup, problems, warnings } = resizeSetup(describeConfig(open), replicaCount);
+    const baseConfig = inputs.commands.length === 0 ? inputs.config : openConfig;
+    const replicaCount = baseConfig.cluster.replicaCount + delta;
+    const { setup, problems, warnings } = resizeSetup(describeConfig(baseConfig), replicaCount);
     const { notify, scenario, openDialog } = services.store.getState();
     if (setup === undefined) return notify(`N cannot be ${replicaCount}. ${Object.values(problems).join(" ")}`);
-    const config = configForStage(setup, open);
+    const config = configForStage(setup, baseConfig);
     const needsConsent = scenario !== undefined || warnings.length > 0 || inputs.commands.some(({ script }) => script);
     if (needsConsent && config.shards === undefined) return await proposeNewRun(services, { replicaCount }, config);
     const size = `${plural(replicaCount, "replica")}${config.shards === undefined ? "" : " per shard"}`;

@@ -24,7 +24,7 @@ export function DialogFrame(props: DialogFrameProps) {
   const { title, description, wide = false, focus, returnsFocus, onClose: close = closeDialog, children } = props;
   const popup = useRef<HTMLDivElement>(null);
   return (
-    <Dialog.Root open onOpenChange={(open) => open || close()}>
+    <Dialog.Root open onOpenChange={(isOpen) => isOpen || close()}>
       <Dialog.Portal>
         <Dialog.Backdrop className="dialog-backdrop" />
         <Dialog.Popup

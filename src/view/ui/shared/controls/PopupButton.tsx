@@ -14,7 +14,7 @@ import { lazyComponent } from "./lazyComponent.tsx";
 export interface PopupProps {
   readonly isOpen: boolean;
   readonly anchor: RefObject<HTMLButtonElement | null>;
-  readonly onOpen: (open: boolean) => void;
+  readonly onOpen: (isOpen: boolean) => void;
   /** True when the popup was opened with the keyboard. A menu then selects its first entry. */
   readonly byKey: boolean;
   /** The last letter or digit pressed after opening, while the button still had the focus. */

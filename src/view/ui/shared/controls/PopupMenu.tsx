@@ -44,7 +44,7 @@ export function ActionItems({ ids, hasKeys = true }: ActionItemsProps) {
 
 interface CheckItemProps {
   readonly checked: boolean;
-  readonly onChange: (checked: boolean) => void;
+  readonly onChange: (isChecked: boolean) => void;
   readonly children: ReactNode;
 }
 

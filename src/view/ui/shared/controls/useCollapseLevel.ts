@@ -28,11 +28,11 @@ export function observeRow(row: HTMLElement, onResize: () => void, onChildrenCha
   };
 }
 
-function onFontStatusChange(changed: () => void): () => void {
+function onFontStatusChange(onChange: () => void): () => void {
   const events = ["loading", "loadingdone"];
-  for (const event of events) document.fonts?.addEventListener(event, changed);
+  for (const event of events) document.fonts?.addEventListener(event, onChange);
   return () => {
-    for (const event of events) document.fonts?.removeEventListener(event, changed);
+    for (const event of events) document.fonts?.removeEventListener(event, onChange);
   };
 }
 

@@ -32,8 +32,8 @@ export function useCloseDialog(): () => void {
 export function useEqualView<T>(selector: (state: ViewState) => T): T {
   const last = useRef<T>(undefined);
   return useView((state) => {
-    const now = selector(state);
-    last.current = last.current === undefined ? now : keepIfEqual(last.current, now);
+    const current = selector(state);
+    last.current = last.current === undefined ? current : keepIfEqual(last.current, current);
     return last.current;
   });
 }

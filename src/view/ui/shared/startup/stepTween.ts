@@ -13,35 +13,39 @@ export interface StepTween {
 }
 
 /** True if the run has moved to the followed item's next or previous step. */
-function isItemStep({ followed: previous }: Frame, { followed: now }: Frame): boolean {
-  return now?.isAtStep === true && previous?.id === now.id && Math.abs(previous.stepCount - now.stepCount) === 1;
+function isItemStep({ followed: previous }: Frame, { followed: current }: Frame): boolean {
+  return (
+    current?.isAtStep === true && previous?.id === current.id && Math.abs(previous.stepCount - current.stepCount) === 1
+  );
 }
 
 /** True if a step has led from one frame to the other. */
-export function isStep(previous: Frame, now: Frame): boolean {
-  return isItemStep(previous, now) || (now.stepped !== undefined && previous.runHash !== now.runHash);
+export function isStep(previous: Frame, current: Frame): boolean {
+  return isItemStep(previous, current) || (current.stepped !== undefined && previous.runHash !== current.runHash);
 }
 
 /** Returns undefined unless the frames are one event or one step apart. */
-export function createStepTween(previous: Frame | undefined, now: Frame): StepTween | undefined {
-  if (previous === undefined || previous.runId !== now.runId || previous.playing || now.playing) return undefined;
-  if (previous.travelled.branch !== now.travelled.branch || previous.virtualNow === now.virtualNow) return undefined;
-  if (previous.preview !== now.preview) return undefined;
+export function createStepTween(previous: Frame | undefined, current: Frame): StepTween | undefined {
+  if (previous === undefined || previous.runId !== current.runId || previous.playing || current.playing)
+    return undefined;
+  if (previous.travelled.branch !== current.travelled.branch || previous.virtualNow === current.virtualNow)
+    return undefined;
+  if (previous.preview !== current.preview) return undefined;
   // Only the earlier frame has every message that is in flight between the two.
-  const [earlier, laterFrame] = previous.virtualNow < now.virtualNow ? [previous, now] : [now, previous];
+  const [earlier, laterFrame] = previous.virtualNow < current.virtualNow ? [previous, current] : [current, previous];
   const tweenUntil = (end: number, durationMs: number): StepTween => ({
     durationMs,
     at: (progress) => {
       const elapsed = (end - earlier.virtualNow) * (earlier === previous ? progress : 1 - progress);
-      return { ...earlier, travelled: now.travelled, virtualNow: micros(Math.round(earlier.virtualNow + elapsed)) };
+      return { ...earlier, travelled: current.travelled, virtualNow: micros(Math.round(earlier.virtualNow + elapsed)) };
     },
   });
-  if (!isStep(previous, now))
+  if (!isStep(previous, current))
     return laterFrame.counters.eventsProcessed - earlier.counters.eventsProcessed === 1
       ? tweenUntil(laterFrame.virtualNow, CLUSTER_TWEEN_MS)
       : undefined;
   // A timeout may follow long after the last message, which would then only flash by.
-  const followsItem = now.stepped === undefined;
+  const followsItem = current.stepped === undefined;
   const movingMessages = [earlier.flights, ...((!followsItem && earlier.shardFlights) || [])]
     .flat()
     .filter(({ id }) => !followsItem || earlier.followed?.messages.some(({ flight }) => flight === id));

@@ -24,14 +24,14 @@ import { VerdictsDialog } from "./VerdictsDialog.tsx";
  * it.
  */
 export default function Dialogs() {
-  const open = useView((state) => state.dialog);
-  switch (open?.kind) {
+  const openDialog = useView((state) => state.dialog);
+  switch (openDialog?.kind) {
     case "keys":
       return <ShortcutsDialog />;
     case "about":
       return <AboutDialog />;
     case "glossary":
-      return <GlossaryDialog initialTerm={open.term} />;
+      return <GlossaryDialog initialTerm={openDialog.term} />;
     case "seed":
       return <SeedDialog />;
     case "partition":
@@ -39,7 +39,7 @@ export default function Dialogs() {
     case "regions":
       return <RegionsDialog />;
     case "machine":
-      return <MachineFaultsDialog key={open.replicaId} replicaId={open.replicaId} />;
+      return <MachineFaultsDialog key={openDialog.replicaId} replicaId={openDialog.replicaId} />;
     case "gameDay":
       return <RandomFaultsDialog />;
     case "share":
@@ -47,7 +47,7 @@ export default function Dialogs() {
     case "runs":
       return <SavedRunsDialog />;
     case "load":
-      return <ImportDialog request={open.request} />;
+      return <ImportDialog request={openDialog.request} />;
     case "branches":
       return <BranchDialog />;
     case "values":
@@ -55,19 +55,19 @@ export default function Dialogs() {
     case "lessons":
       return <LessonsDialog />;
     case "ownLesson":
-      return <LessonEditorDialog first={open.first} />;
+      return <LessonEditorDialog first={openDialog.first} />;
     case "verdicts":
       return <VerdictsDialog />;
     case "writes":
-      return <WriteListDialog list={open.list} />;
+      return <WriteListDialog list={openDialog.list} />;
     case "databases":
       return <DatabasesDialog />;
     case "cluster":
-      return <StageClusterDialog size={open.size} />;
+      return <StageClusterDialog size={openDialog.size} />;
     case "worth":
       return <ShardScalingDialog />;
     case "newRun":
-      return <NewRunDialog change={open.change} />;
+      return <NewRunDialog change={openDialog.change} />;
     // The app loads the command palette separately.
     case "palette":
     case undefined:

@@ -89,13 +89,13 @@ export function NewRunDialog({ change }: { readonly change: RunProposal }) {
   const resize =
     count === undefined ? undefined : buildResizeItem(facts, count, services.frames.latest?.replicas.length ?? 0);
   if (count !== undefined && resize !== undefined) {
-    const now = () => {
+    const startNow = () => {
       close();
       void resize.perform(services);
     };
     return (
       <DialogFrame title={`Change to ${formatReplicaCount(count)}`}>
-        <ResizeOption name={resize.name} note={resize.note} onChoose={now} />
+        <ResizeOption name={resize.name} note={resize.note} onChoose={startNow} />
         <ResizeOption name="From the beginning" note={sentence} onChoose={() => void confirmNewRun(services, change)} />
       </DialogFrame>
     );

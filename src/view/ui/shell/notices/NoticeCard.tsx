@@ -11,9 +11,9 @@ import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 
 const NOTICE_ACTIONS = {
-  undo: { name: "Undo", act: undoRun },
-  redo: { name: "Redo", act: redoRun },
-  endScript: { name: "Stop scripted events", act: endScript },
+  undo: { name: "Undo", perform: undoRun },
+  redo: { name: "Redo", perform: redoRun },
+  endScript: { name: "Stop scripted events", perform: endScript },
 };
 
 /**
@@ -62,7 +62,7 @@ export function NoticeCard() {
       onBlur={() => setRead(false)}
     >
       <NoticeText notice={notice} />
-      {offer === undefined ? null : <Button onClick={() => void offer.act(services)}>{offer.name}</Button>}
+      {offer === undefined ? null : <Button onClick={() => void offer.perform(services)}>{offer.name}</Button>}
       <IconButton name="Dismiss this message" Icon={X} size={16} onClick={dismiss} />
     </div>
   );

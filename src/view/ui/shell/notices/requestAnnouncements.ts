@@ -16,22 +16,22 @@ export interface UserRequests {
 }
 
 /** Returns one sentence, without a full stop, for each request whose outcome has changed since `previous`. */
-export function describeFinishedRequests(previous: UserRequests, now: UserRequests): readonly string[] {
-  const finishedWrites = now.receipts.filter((write) => {
+export function describeFinishedRequests(previous: UserRequests, current: UserRequests): readonly string[] {
+  const finishedWrites = current.receipts.filter((write) => {
     const { requestId, outcome } = write;
     const oldReceipt = previous.receipts.find((receipt) => receipt.requestId === requestId);
     const wasAtRisk = oldReceipt !== undefined && getReceiptState(oldReceipt, previous.eventsAtRisk) === "atRisk";
-    const isNowLost = wasAtRisk && getReceiptState(write, now.eventsAtRisk) === "lost";
+    const isNowLost = wasAtRisk && getReceiptState(write, current.eventsAtRisk) === "lost";
     return isNowLost || (outcome !== "pending" && oldReceipt?.outcome !== outcome);
   });
-  const finishedSearches = now.searches.filter(({ requestId, outcome }) => {
+  const finishedSearches = current.searches.filter(({ requestId, outcome }) => {
     const oldSearch = previous.searches.find((search) => search.requestId === requestId);
     return outcome !== "pending" && oldSearch?.outcome !== outcome;
   });
   return [
     ...finishedWrites.map(
       (receipt) =>
-        `${describeReceiptRequest(receipt)}: ${describeReceiptOutcome(receipt, getReceiptState(receipt, now.eventsAtRisk))}`,
+        `${describeReceiptRequest(receipt)}: ${describeReceiptOutcome(receipt, getReceiptState(receipt, current.eventsAtRisk))}`,
     ),
     ...finishedSearches.map((search) =>
       [describeSearchOutcome(search), describeSearchQuality(search)]

@@ -15,8 +15,8 @@ export default function PartitionPanel(): ReactNode {
     const focus = (): void => (confirmButton.current ?? body.current?.querySelector("button"))?.focus();
     focus();
     // Asking for the form while it is open brings the focus back to it.
-    return store.subscribe((now, previous) => {
-      if (now.coveredPanel !== previous.coveredPanel) focus();
+    return store.subscribe((current, previous) => {
+      if (current.coveredPanel !== previous.coveredPanel) focus();
     });
   }, [store]);
   return (

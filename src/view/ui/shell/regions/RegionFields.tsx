@@ -44,27 +44,27 @@ function withoutRow(draft: RegionDraft, rowIndex: number): RegionDraft {
 }
 
 interface RowProps extends RegionFieldsProps {
-  readonly at: number;
+  readonly index: number;
   readonly row: RegionRow;
 }
 
-function Row({ draft, onChange, at, row }: RowProps) {
+function Row({ draft, onChange, index, row }: RowProps) {
   return (
     <li className="line ends">
       <SelectField
-        label={`Region ${at + 1}`}
+        label={`Region ${index + 1}`}
         value={row.name}
         choices={listUnusedRegions(draft.rows, row.name)}
-        onChoose={(name) => onChange(withRow(draft, at, { ...row, name }))}
+        onChoose={(name) => onChange(withRow(draft, index, { ...row, name }))}
       />
       <SelectField
         label={`Replicas in ${row.name}`}
         value={String(row.replicas)}
         choices={counts}
-        onChoose={(replicas) => onChange(withRow(draft, at, { ...row, replicas: Number(replicas) }))}
+        onChoose={(replicas) => onChange(withRow(draft, index, { ...row, replicas: Number(replicas) }))}
       />
       {draft.rows.length === 1 ? null : (
-        <IconButton name={`Remove ${row.name}`} Icon={X} onClick={() => onChange(withoutRow(draft, at))} />
+        <IconButton name={`Remove ${row.name}`} Icon={X} onClick={() => onChange(withoutRow(draft, index))} />
       )}
     </li>
   );
@@ -105,7 +105,7 @@ export function RegionFields({ draft, onChange }: RegionFieldsProps) {
     <div className="rows gap-3 pad-y-3">
       <ul className="rows">
         {rows.map((row, index) => (
-          <Row key={row.name} draft={draft} onChange={onChange} at={index} row={row} />
+          <Row key={row.name} draft={draft} onChange={onChange} index={index} row={row} />
         ))}
       </ul>
       <div className="gap-4 row wrap apart">

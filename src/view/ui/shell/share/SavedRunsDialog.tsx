@@ -125,7 +125,7 @@ export default function SavedRunsDialog() {
   const close = useCloseDialog();
   const { runs, problem, refusal, complaint, change } = useSavedRuns();
   const last = runs?.find(({ kind }) => kind === "auto");
-  const open = (run: StoredRunSummary) => {
+  const openRun = (run: StoredRunSummary) => {
     close();
     void notifyOnError(services, async () => {
       const saver = await getRunSaver(services);
@@ -135,7 +135,7 @@ export default function SavedRunsDialog() {
   return (
     <DialogFrame title="Save or open" description={refusal ?? complaint ?? AUTOSAVE_NOTE} wide>
       {last === undefined ? null : (
-        <Button kind="main" onClick={() => open(last)}>
+        <Button kind="main" onClick={() => openRun(last)}>
           <Play size={16} aria-hidden="true" />
           Continue the last run: {last.name}, at {formatElapsed(last.at)}
         </Button>
@@ -146,7 +146,7 @@ export default function SavedRunsDialog() {
       {runs === undefined || runs.length === 0 ? null : (
         <ul className="scrolls line-above" aria-label="Saved runs">
           {runs.map((run) => (
-            <RunItem key={run.id} run={run} onOpen={() => open(run)} change={change} />
+            <RunItem key={run.id} run={run} onOpen={() => openRun(run)} change={change} />
           ))}
         </ul>
       )}

@@ -31,8 +31,8 @@ export async function openAndTrackLink<Result>(store: ViewStore, open: () => Pro
   writeEntry({ [LINK_OPENED_KEY]: true });
   const result = await open();
   if (currentLink !== hash) return result;
-  stopWatching = store.subscribe((now, previous) => {
-    if (now.undoRuns === previous.undoRuns) return;
+  stopWatching = store.subscribe((current, previous) => {
+    if (current.undoRuns === previous.undoRuns) return;
     stopWatching();
     currentLink = "";
     if (location.hash === hash) dropFragment();

@@ -57,9 +57,9 @@ export type AxisStore = StoreApi<AxisState>;
 
 /** The visible lanes after `lane` was shown or hidden, in every cluster type that has this lane. */
 function withLane(lanes: LanesByClusterKind, lane: LaneName, isVisible: boolean): LanesByClusterKind {
-  const changed = (kind: ClusterKind) =>
+  const nextLanes = (kind: ClusterKind) =>
     AVAILABLE_LANES[kind].filter((name) => (name === lane ? isVisible : lanes[kind].includes(name)));
-  return { led: changed("led"), leaderless: changed("leaderless") };
+  return { led: nextLanes("led"), leaderless: nextLanes("leaderless") };
 }
 
 export function createAxisStore(): AxisStore {

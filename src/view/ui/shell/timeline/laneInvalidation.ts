@@ -33,23 +33,23 @@ export function planLaneRepaint(previous: PaintedLanes, next: PaintedLanes): Lan
   let from = width - shift / pixelRatio;
   for (const [index, lane] of next.lanes.entries()) {
     const oldLane = previous.lanes[index];
-    const changed = oldLane && findFirstChangedX(previous.picture, oldLane, lane, next.picture);
-    if (changed === undefined) return undefined;
-    from = Math.min(from, changed);
+    const changedX = oldLane && findFirstChangedX(previous.picture, oldLane, lane, next.picture);
+    if (changedX === undefined) return undefined;
+    from = Math.min(from, changedX);
   }
   return from <= 0 ? undefined : { by: shift, from: from - SAMPLE_OVERDRAW_PX };
 }
 
 /** True when both pictures have the same sizes, colours and scales. */
 function hasSameStyle(previous: PaintedLanes, next: PaintedLanes): boolean {
-  const [oldData, now] = [previous.picture, next.picture];
+  const [oldData, newData] = [previous.picture, next.picture];
   return (
-    oldData.width === now.width &&
-    oldData.pixelRatio === now.pixelRatio &&
-    oldData.ink === now.ink &&
-    oldData.emphasised === now.emphasised &&
-    oldData.window.span === now.window.span &&
-    oldData.now <= now.now &&
+    oldData.width === newData.width &&
+    oldData.pixelRatio === newData.pixelRatio &&
+    oldData.ink === newData.ink &&
+    oldData.emphasised === newData.emphasised &&
+    oldData.window.span === newData.window.span &&
+    oldData.now <= newData.now &&
     previous.lanes.length === next.lanes.length &&
     next.lanes.every(({ row, scale }, index) => {
       const lane = previous.lanes[index];

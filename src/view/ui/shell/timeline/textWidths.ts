@@ -12,15 +12,15 @@ const MAX_CACHED_WIDTHS = 500;
 export function textWidth(
   context: CanvasRenderingContext2D,
   palette: Palette,
-  face: "label" | "strong",
+  fontKind: "label" | "strong",
   text: string,
 ): number {
   const faces = widthCache.get(palette) ?? { label: new Map<string, number>(), strong: new Map<string, number>() };
   widthCache.set(palette, faces);
-  const widths = faces[face];
+  const widths = faces[fontKind];
   const measured = widths.get(text);
   if (measured !== undefined) return measured;
-  context.font = palette[face];
+  context.font = palette[fontKind];
   const { width } = context.measureText(text);
   if (widths.size >= MAX_CACHED_WIDTHS) widths.clear();
   widths.set(text, width);

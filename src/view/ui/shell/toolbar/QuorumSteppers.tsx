@@ -86,8 +86,8 @@ function readTip(cluster: ClusterConfig): string {
   const description = "R: how many replicas must answer a read.";
   const { readPolicy } = cluster;
   if (waitsForR(cluster)) return description;
-  const now = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
-  return `${description} It applies only to quorum reads. Press + to switch to them. ${now}`;
+  const policyText = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
+  return `${description} It applies only to quorum reads. Press + to switch to them. ${policyText}`;
 }
 
 function formatAnswerCount(readQuorum: number): string {

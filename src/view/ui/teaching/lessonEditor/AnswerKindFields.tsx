@@ -22,11 +22,11 @@ const MAX_CHOICES = 4;
 export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
   const group = useId();
   const { choices, tempting } = ask;
-  const change = (at: number, choice: Choice) => onAsk({ ...ask, choices: choices.with(at, choice) });
-  const remove = (at: number) => {
-    const left = choices.toSpliced(at, 1);
-    const nextTempting = Math.min(tempting > at ? tempting - 1 : tempting, left.length - 1);
-    onAsk({ ...ask, choices: left, tempting: nextTempting, wrong: removeReasonsForChoice(ask, at) });
+  const change = (index: number, choice: Choice) => onAsk({ ...ask, choices: choices.with(index, choice) });
+  const remove = (index: number) => {
+    const remaining = choices.toSpliced(index, 1);
+    const nextTempting = Math.min(tempting > index ? tempting - 1 : tempting, remaining.length - 1);
+    onAsk({ ...ask, choices: remaining, tempting: nextTempting, wrong: removeReasonsForChoice(ask, index) });
   };
   const add = () => onAsk({ ...ask, choices: [...choices, { say: "", is: UNBOUNDED_RANGE }] });
   return (

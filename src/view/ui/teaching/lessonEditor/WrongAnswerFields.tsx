@@ -17,8 +17,8 @@ function isUnbounded({ low, high }: NumberRange): boolean {
 
 /** Returns the explanations that apply to any wrong guess. Only these remain valid when the kind of answer changes. */
 export function keepGeneralReasons({ wrong = [] }: SceneQuestion): readonly GuessReason[] | undefined {
-  const left = wrong.filter(({ guesses }) => isUnbounded(guesses));
-  return left.length === 0 ? undefined : left;
+  const remaining = wrong.filter(({ guesses }) => isUnbounded(guesses));
+  return remaining.length === 0 ? undefined : remaining;
 }
 
 /** The explanations after the choice at `index` was removed. Those for later choices move up by one. */
@@ -26,12 +26,12 @@ export function removeReasonsForChoice(
   { wrong = [] }: SceneQuestion,
   index: number,
 ): readonly GuessReason[] | undefined {
-  const left = wrong.flatMap((reason): GuessReason[] => {
+  const remaining = wrong.flatMap((reason): GuessReason[] => {
     const { low } = reason.guesses;
     if (isUnbounded(reason.guesses) || low < index) return [reason];
     return low === index ? [] : [{ ...reason, guesses: { low: low - 1, high: low - 1 } }];
   });
-  return left.length === 0 ? undefined : left;
+  return remaining.length === 0 ? undefined : remaining;
 }
 
 /** Returns dropdown options for the guesses that an explanation can refer to. */

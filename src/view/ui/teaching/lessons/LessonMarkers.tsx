@@ -63,19 +63,19 @@ function computeRingBox(
     const { width, height } = inflateBox(controller, controller.y);
     return { ...centreOf(controller), width, height, borderRadius: toScaledPx(2 * controller.y) };
   }
-  const pill = clients.find(({ clientId }) => clientId === member)?.pill;
-  if (pill === undefined) return undefined;
+  const clientBox = clients.find(({ clientId }) => clientId === member)?.pill;
+  if (clientBox === undefined) return undefined;
   return {
-    ...centreOf(pill),
-    width: pill.width + 2 * CLIENT_RING_GAP_PX,
-    height: pill.height + 2 * CLIENT_RING_GAP_PX,
+    ...centreOf(clientBox),
+    width: clientBox.width + 2 * CLIENT_RING_GAP_PX,
+    height: clientBox.height + 2 * CLIENT_RING_GAP_PX,
   };
 }
 
 /** Shows each what-if value beside its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
-  const numbers = useView(({ whatIf }) => whatIf?.question.numbers);
-  return placePins(layout, getNumberPins(numbers)).map(({ replica, room }) => (
+  const parameters = useView(({ whatIf }) => whatIf?.question.numbers);
+  return placePins(layout, getNumberPins(parameters)).map(({ replica, room }) => (
     <span key={replica} className="what-if-pin large" style={toCssPosition(centreOf(room))}>
       <MemberWhatIfValues member={replica} />
     </span>

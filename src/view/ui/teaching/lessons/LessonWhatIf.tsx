@@ -9,9 +9,9 @@ import { WhatIfPrompt } from "../whatIf/WhatIfPrompt.tsx";
 export function LessonWhatIf() {
   const services = useServices();
   const progress = useView((state) => {
-    const open = selectLessonProgress(state);
+    const current = selectLessonProgress(state);
     // Offer the values only on the original run. The user's own changes could override them and make their text false.
-    return open?.step === "answered" && !open.isChanged ? open : undefined;
+    return current?.step === "answered" && !current.isChanged ? current : undefined;
   });
   const isAwaited = useView(({ isAwaitingView, whatIf }) => isAwaitingView && whatIf === undefined);
   useEffect(() => {
@@ -26,7 +26,7 @@ export function LessonWhatIf() {
       from,
       until,
       end,
-      inputsOf: (open, choice) => buildWhatIfInputs(open, drag, choice, end),
+      inputsOf: (current, choice) => buildWhatIfInputs(current, drag, choice, end),
     });
   }, [services, progress, isAwaited]);
   return progress === undefined ? null : <WhatIfPrompt />;

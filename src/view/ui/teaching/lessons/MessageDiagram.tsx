@@ -85,8 +85,8 @@ function describeDiagram({ arrows, waited }: MessageSequence): string {
 }
 
 function regionOf(member: Address, { regions, replicaCount }: ClusterConfig): string | undefined {
-  const server = isClient(member) ? homeReplicaOf(member, replicaCount) : member;
-  return regions.find(({ replicas }) => replicas.some((id) => id === server))?.name;
+  const replicaId = isClient(member) ? homeReplicaOf(member, replicaCount) : member;
+  return regions.find(({ replicas }) => replicas.some((id) => id === replicaId))?.name;
 }
 
 interface ArrowProps {

@@ -15,8 +15,8 @@ type LessonFacts = LoadedLesson["lesson"]["facts"];
 export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | { readonly problem: string } {
   const file = findLessonFile(name);
   if (file === undefined) return { problem: `There is no lesson “${name}”. Open Lessons (L) to see them all.` };
-  const checked = checkScenario(file);
-  const compiled = checked.ok ? compileScenario(checked.value, { seed }) : checked;
+  const checkResult = checkScenario(file);
+  const compiled = checkResult.ok ? compileScenario(checkResult.value, { seed }) : checkResult;
   if (!compiled.ok) return { problem: compiled.problem };
   const { title, about, config, commands, view, lesson, scenes, until } = compiled.value;
   if (lesson === undefined) return { problem: `“${name}” is a scenario, not a lesson.` };

@@ -27,9 +27,9 @@ export function getAnswerPins(progress: LessonProgress): readonly Pin[] {
 
 /** One pin for each replica that has what-if values. */
 export function getNumberPins(
-  numbers: readonly { readonly look?: Address | undefined }[] = [],
+  parameters: readonly { readonly look?: Address | undefined }[] = [],
 ): readonly { readonly replica: Address }[] {
-  return [...new Set(numbers.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
+  return [...new Set(parameters.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
 }
 
 /** The space reserved for a label, in stage units. */

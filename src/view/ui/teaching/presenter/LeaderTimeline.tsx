@@ -30,9 +30,7 @@ export function layoutTermSegments(leaderships: readonly Leadership[], now: Micr
     const [left, right] = [Math.max(begin, toSeconds(from)), hasEnded ? toSeconds(to) : end];
     if (right <= left) return [];
     const label = `${shownName(replicaId)} ${hasEnded ? "led" : "leads"} term ${term}`;
-    return [
-      { term, from, say: label, leads: !hasEnded, left: percentOf(left), width: percentOf(right) - percentOf(left) },
-    ];
+    return [{ term, from, label, leads: !hasEnded, left: percentOf(left), width: percentOf(right) - percentOf(left) }];
   });
 }
 
@@ -76,8 +74,8 @@ export function findLongestLeaderGap(terms: ReturnType<typeof layoutTermSegments
   const { left, width, next } = gaps.reduce((widest, gap) => (gap.width > widest.width ? gap : widest));
   if (width < MIN_LABELLED_PERCENT) return undefined;
   // Mention a newly elected leader here, because its own segment is still too narrow for a label.
-  const nextSuffix = next !== undefined && next.width < MIN_LABELLED_PERCENT ? `, then ${next.say}` : "";
-  return { left, width, say: next === undefined ? "no leader" : `no leader${nextSuffix}` };
+  const nextSuffix = next !== undefined && next.width < MIN_LABELLED_PERCENT ? `, then ${next.label}` : "";
+  return { left, width, label: next === undefined ? "no leader" : `no leader${nextSuffix}` };
 }
 
 /** Returns a segment for each recent outage, cut off at `now`. Positions and widths are in percent. */
@@ -210,17 +208,17 @@ function Terms({ now }: { readonly now: Micros }) {
     >
       {gap === undefined ? null : (
         <span className="present-term" style={{ left: `${gap.left}%`, width: `${gap.width}%` }}>
-          <span className="block pad-x-3 strong unbroken">{gap.say}</span>
+          <span className="block pad-x-3 strong unbroken">{gap.label}</span>
         </span>
       )}
-      {parts.map(({ term, from, say, left, width, top, height }) => (
+      {parts.map(({ term, from, label, left, width, top, height }) => (
         <span
           key={`${term} ${from}`}
           className="present-term"
           data-hue={greyTerms.includes(term) ? GREY_HUE : hues(term)}
           style={{ left: `${left}%`, width: `${width}%`, top: `${top}%`, height: `${height}%` }}
         >
-          <span className="block pad-x-3 strong unbroken">{say}</span>
+          <span className="block pad-x-3 strong unbroken">{label}</span>
         </span>
       ))}
     </div>

@@ -17,10 +17,10 @@ export function groupPhonesByClient(
   numbers: readonly number[],
 ): Pick<ClassCustomers, "product" | "shops"> {
   const clientViews = frame.clients.map(({ clientId }) => {
-    const { replicaId: server, answer } = getClientResults(frame, comparison, clientId);
+    const { replicaId, answer } = getClientResults(frame, comparison, clientId);
     const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === clientId).length;
     const products = answer?.products.filter(({ isShown }) => isShown);
-    return { shop: clientId, server: server === undefined ? "" : shownName(server), phones, products };
+    return { shop: clientId, server: replicaId === undefined ? "" : shownName(replicaId), phones, products };
   });
   const visited = clientViews.filter(({ phones }) => phones > 0);
   const allProducts = visited.flatMap(({ products }) => products ?? []);

@@ -17,21 +17,21 @@ export function takeDueOrders(
   const { config, clients } = frame;
   const executed = progress.inputs.commands.slice(0, progress.commands);
   const submittedOrders = findPhoneOrders(executed);
-  const open = new Map(clients.map((client) => [client.clientId, client.open]));
+  const openByClient = new Map(clients.map((client) => [client.clientId, client.open]));
   // In a paused run, the clients' counts do not yet include commands issued at the current time.
   for (const { at, command } of executed) {
     if (at < frame.virtualNow || (command.kind !== "write" && command.kind !== "search")) continue;
-    open.set(command.client, (open.get(command.client) ?? 0) + 1);
+    openByClient.set(command.client, (openByClient.get(command.client) ?? 0) + 1);
   }
   const dueCommands: Command[] = [];
   for (const [number, product] of pendingOrders) {
     const clientId = clientForPhone(number, config.workload);
     const command = submittedOrders.has(number) ? undefined : createOrderCommand(config, number, product);
-    const openCount = open.get(clientId) ?? 0;
+    const openCount = openByClient.get(clientId) ?? 0;
     if (command !== undefined && openCount >= config.workload.maxOpen) continue;
     pendingOrders.delete(number);
     if (command === undefined) continue;
-    open.set(clientId, openCount + 1);
+    openByClient.set(clientId, openCount + 1);
     dueCommands.push(command);
   }
   return dueCommands;

@@ -36,8 +36,8 @@ function buildOutcome(progress: LessonProgress, answers: readonly VoteOption[]):
  * Returns null unless a question is being asked or revealed. The message never contains the answer before the reveal.
  */
 export function buildPhoneQuestion(state: ViewState): AskedQuestion | null {
-  const [open, key] = [isLessonLoading(state) ? undefined : selectLessonProgress(state), questionKey(state)];
-  const progress = open && getNarratedProgress(open, state.isAwaitingView);
+  const [current, key] = [isLessonLoading(state) ? undefined : selectLessonProgress(state), questionKey(state)];
+  const progress = current && getNarratedProgress(current, state.isAwaitingView);
   const question = progress && getSceneQuestion(progress);
   if (progress === undefined || question === undefined || progress.step === "coming" || progress.step === "said")
     return null;

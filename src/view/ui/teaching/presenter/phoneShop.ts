@@ -49,6 +49,6 @@ export function getPhoneShop(state: ViewState): PhoneShop | undefined {
       takesOrders: virtualNow >= travelled.end,
     };
   }
-  const left = isExploringLesson(state) ? scenario?.suspendedLesson?.progress : undefined;
-  return left && getSceneShop(scenario?.name, left);
+  const suspended = isExploringLesson(state) ? scenario?.suspendedLesson?.progress : undefined;
+  return suspended && getSceneShop(scenario?.name, suspended);
 }

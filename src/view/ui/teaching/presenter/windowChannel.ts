@@ -133,8 +133,8 @@ function openChannel<Incoming, Outgoing>(
 ): WindowChannel<Outgoing> {
   const channel = new BroadcastChannel(`replicascope-lecture-${id}`);
   channel.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
-    const checked = schema.safeParse(data);
-    if (checked.success) onHeard(checked.data);
+    const checkResult = schema.safeParse(data);
+    if (checkResult.success) onHeard(checkResult.data);
   });
   return { say: (message) => channel.postMessage(message), close: () => channel.close() };
 }

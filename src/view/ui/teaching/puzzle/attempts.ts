@@ -26,9 +26,9 @@ export interface PuzzleAttempt {
  * True if the run's commands may have changed. A cross-shard search is checked separately, because it adds no undo
  * step.
  */
-function mayDiffer(now: ViewState, previous: ViewState): boolean {
-  const isOtherRun = now.runId !== previous.runId || now.travelled.branch !== previous.travelled.branch;
-  return isOtherRun || now.undoRuns !== previous.undoRuns || now.search.sent?.at !== previous.search.sent?.at;
+function mayDiffer(current: ViewState, previous: ViewState): boolean {
+  const isOtherRun = current.runId !== previous.runId || current.travelled.branch !== previous.travelled.branch;
+  return isOtherRun || current.undoRuns !== previous.undoRuns || current.search.sent?.at !== previous.search.sent?.at;
 }
 
 /**
@@ -65,10 +65,10 @@ export function watchPuzzleAttempts(
     onAttempt({ moves, ...result });
   };
   void notifyOnError(services, judgeIfChanged);
-  const stop = store.subscribe((now, previous) => {
-    if (mayDiffer(now, previous)) void notifyOnError(services, judgeIfChanged);
+  const stop = store.subscribe((current, previous) => {
+    if (mayDiffer(current, previous)) void notifyOnError(services, judgeIfChanged);
     // Release the limit, which may have been set on a run that opened just as the user left the puzzle.
-    if (now.scenario?.puzzle === undefined && previous.scenario?.puzzle !== undefined) void session.hold(undefined);
+    if (current.scenario?.puzzle === undefined && previous.scenario?.puzzle !== undefined) void session.hold(undefined);
   });
   return () => {
     isCancelled = true;

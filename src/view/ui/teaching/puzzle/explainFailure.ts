@@ -105,9 +105,11 @@ function explainSearch(replicaName: string, { searches }: ViewState): string | u
   const search = searches.at(-1);
   if (search === undefined) return undefined;
   if (search.answeredBy === undefined) return "The search got no response.";
-  const server = nameOf(search.answeredBy);
-  if (server !== replicaName) return `${server} answered the search instead of ${replicaName}.`;
-  return search.missing.length > 0 ? undefined : `${server} answered the search before the write was acknowledged.`;
+  const answererName = nameOf(search.answeredBy);
+  if (answererName !== replicaName) return `${answererName} answered the search instead of ${replicaName}.`;
+  return search.missing.length > 0
+    ? undefined
+    : `${answererName} answered the search before the write was acknowledged.`;
 }
 
 /** Returns undefined if there is no more specific explanation than the run's story. */

@@ -18,8 +18,8 @@ export const SOLVED_PARAM = "solved";
 export function loadBuiltInPuzzle(name: string, seed?: number): LoadedPuzzle | undefined {
   const file = findPuzzleFile(name);
   if (file === undefined) return undefined;
-  const checked = checkScenario(file);
-  const compiled = checked.ok ? compileScenario(checked.value, { seed }) : checked;
+  const checkResult = checkScenario(file);
+  const compiled = checkResult.ok ? compileScenario(checkResult.value, { seed }) : checkResult;
   if (!compiled.ok) throw new Error(`The puzzle “${name}” cannot be opened: ${compiled.problem}`);
   const { config, commands, puzzle, view } = compiled.value;
   const inputs = { modelVersion: MODEL_VERSION, config, commands };

@@ -4,8 +4,8 @@ import { DraggableNumber } from "./DraggableNumber.tsx";
 
 /** Shows the what-if values that belong beside one replica or client in a diagram. */
 export function MemberWhatIfValues({ member }: { readonly member: Address }) {
-  const numbers = useView(({ whatIf }) => whatIf?.question.numbers);
-  return numbers?.map(({ name, look }, index) =>
+  const parameters = useView(({ whatIf }) => whatIf?.question.numbers);
+  return parameters?.map(({ name, look }, index) =>
     look === member ? <DraggableNumber key={name} at={index} isCopy /> : null,
   );
 }

@@ -113,14 +113,14 @@ function ShortTitle({ title }: { readonly title: string }) {
 
 export function CompareTable({ columns, span, showsAll = false, children }: CompareTableProps) {
   const runs = completedRuns(columns);
-  const best = findBestPositions(runs.length === columns.length ? runs : []);
+  const bestPositions = findBestPositions(runs.length === columns.length ? runs : []);
   return (
     <section className="rows gap-3" aria-label="Metric">
       <div className="scrolls">
         <table className="compare-table facts wide">
           <caption className="strong">
             Measured from {formatClock(span.from)} to {formatClock(span.to)}
-            {best.size === 0 ? null : (
+            {bestPositions.size === 0 ? null : (
               <span className="plain quiet">. Shading marks the best results and near ties.</span>
             )}
           </caption>
@@ -146,7 +146,9 @@ export function CompareTable({ columns, span, showsAll = false, children }: Comp
                     key={title}
                     metric={metric}
                     run={run}
-                    isBest={metric.measure !== undefined && best.get(metric.measure)?.includes(position) === true}
+                    isBest={
+                      metric.measure !== undefined && bestPositions.get(metric.measure)?.includes(position) === true
+                    }
                   />
                 ))}
               </tr>

@@ -76,26 +76,26 @@ function findSpanCovering(length: Micros): SpanChoice {
 }
 
 /** The shortest length on offer that covers the whole run or its faults, if `basis` asks for them. */
-export function defaultComparisonSpan(open: OpenRun, basis: ComparisonBasis): SpanChoice {
-  if (basis === "beginning") return findSpanCovering(later(open.end, seconds(MIN_FULL_SPAN_SECONDS)));
-  const faults = basis === "faults" ? findFaultPeriod(open.inputs) : undefined;
+export function defaultComparisonSpan(openRun: OpenRun, basis: ComparisonBasis): SpanChoice {
+  if (basis === "beginning") return findSpanCovering(later(openRun.end, seconds(MIN_FULL_SPAN_SECONDS)));
+  const faults = basis === "faults" ? findFaultPeriod(openRun.inputs) : undefined;
   const length =
     faults === undefined
       ? DEFAULT_COMPARISON_SPAN
-      : between(findStartTime(open, "faults"), after(faults.to, MIN_TIME_AFTER_FAULT));
-  return findSpanCovering(earlier(extendByFailover(length, open.cluster), MAX_DEFAULT_FAULT_SPAN));
+      : between(findStartTime(openRun, "faults"), after(faults.to, MIN_TIME_AFTER_FAULT));
+  return findSpanCovering(earlier(extendByFailover(length, openRun.cluster), MAX_DEFAULT_FAULT_SPAN));
 }
 
 /** The request to compare the open run under several settings. */
 export function buildSettingsComparison(
-  open: OpenRun,
+  openRun: OpenRun,
   columns: readonly ComparedSettings[],
   basis: Exclude<ComparisonBasis, "branches">,
   span: SpanChoice,
 ): ComparisonRequest {
-  const from = findStartTime(open, basis);
+  const from = findStartTime(openRun, basis);
   const since = basis !== "here" && from === ZERO ? "beginning" : "here";
-  return { kind: "settings", columns, inputs: open.inputs, since, from, to: after(from, seconds(Number(span))) };
+  return { kind: "settings", columns, inputs: openRun.inputs, since, from, to: after(from, seconds(Number(span))) };
 }
 
 /** The time of the first command that differs between two runs, or undefined if none does. */
@@ -109,17 +109,17 @@ export function findDivergenceTime(inputs: RunInputs, otherInputs: RunInputs): M
 
 /** The request to compare the open run with a branch, from shortly before the two separate. */
 export function buildBranchComparison(
-  open: OpenRun,
+  openRun: OpenRun,
   current: BranchName,
   branch: Branch,
   span: SpanChoice,
 ): ComparisonRequest {
-  const divergedAt = findDivergenceTime(open.inputs, branch.inputs) ?? ZERO;
+  const divergedAt = findDivergenceTime(openRun.inputs, branch.inputs) ?? ZERO;
   const from = later(ZERO, micros(divergedAt - LEAD_IN_TIME));
   return {
     kind: "runs",
     runs: [
-      { name: current.name, inputs: open.inputs },
+      { name: current.name, inputs: openRun.inputs },
       { name: branch.name, inputs: branch.inputs },
     ],
     from,

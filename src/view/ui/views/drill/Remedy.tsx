@@ -30,8 +30,8 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
   const conclusion = status === "complete" ? drawConclusion(column) : undefined;
   const worstCell = conclusion && { column: 0, failure: conclusion.failure };
   // A provisional change can still be overtaken, or turn out to lose data.
-  const best = search?.status === "complete" ? search.value.suggestions[0] : undefined;
-  const otherLosses = best && worstCell && describeOtherLosses(best, worstCell.failure);
+  const bestSuggestion = search?.status === "complete" ? search.value.suggestions[0] : undefined;
+  const otherLosses = bestSuggestion && worstCell && describeOtherLosses(bestSuggestion, worstCell.failure);
   const select = (cell: SelectedCell): void => {
     flushSync(() => drill.select(cell));
     document.getElementById(identifyCell(cell))?.focus();
@@ -54,9 +54,9 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
             </LinkButton>
           </p>
           {conclusion.isOnlyReal ? <p className="small warning">{UNTESTED_REMEDY}</p> : null}
-          {best && (
+          {bestSuggestion && (
             <ul>
-              <SuggestionItem table={table} selected={worstCell} suggestion={best} Title="h4" />
+              <SuggestionItem table={table} selected={worstCell} suggestion={bestSuggestion} Title="h4" />
             </ul>
           )}
           {otherLosses && (

@@ -15,8 +15,11 @@ export function VendorDefaults({ columns }: { readonly columns: readonly DrillCo
     () =>
       columns.map(({ setup }) => {
         const { sentences, settings } = compareWithDefaults(setup);
-        const changed = settings.length === 0 ? undefined : applyChange(setup, { settings });
-        return { text: sentences.join(" "), offer: changed && { setup: changed, ...findPlace(columns, changed) } };
+        const changedSetup = settings.length === 0 ? undefined : applyChange(setup, { settings });
+        return {
+          text: sentences.join(" "),
+          offer: changedSetup && { setup: changedSetup, ...findPlace(columns, changedSetup) },
+        };
       }),
     [columns],
   );

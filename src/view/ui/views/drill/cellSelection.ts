@@ -24,11 +24,11 @@ export function followSelection(
   newColumns: readonly DrillColumn[],
 ): SelectedCell | undefined {
   if (cell === undefined) return undefined;
-  const [oldIds, now] = [oldColumns.map(identifyColumn), newColumns.map(identifyColumn)];
-  const [columnId, successor] = [oldIds[cell.column], now[cell.column]];
+  const [oldIds, newIds] = [oldColumns.map(identifyColumn), newColumns.map(identifyColumn)];
+  const [columnId, successor] = [oldIds[cell.column], newIds[cell.column]];
   if (columnId === undefined) return undefined;
   if (columnId === successor) return cell;
-  if (now.includes(columnId)) return { ...cell, column: now.indexOf(columnId) };
+  if (newIds.includes(columnId)) return { ...cell, column: newIds.indexOf(columnId) };
   return successor === undefined || oldIds.includes(successor) ? undefined : validateSelection(cell, newColumns);
 }
 

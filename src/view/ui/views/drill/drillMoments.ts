@@ -99,9 +99,10 @@ export function listMoments(
   ];
   const merged: { first: Micros; last: Micros; rank: number; phrase: string }[] = [];
   for (const [rank, { at, phrase }] of [...candidates.entries()].sort(([, a], [, b]) => a.at - b.at)) {
-    const open = merged.at(-1);
-    if (open === undefined || at - open.first >= MIN_MOMENT_GAP) merged.push({ first: at, last: at, rank, phrase });
-    else Object.assign(open, { last: at }, rank > open.rank && { rank, phrase });
+    const lastGroup = merged.at(-1);
+    if (lastGroup === undefined || at - lastGroup.first >= MIN_MOMENT_GAP)
+      merged.push({ first: at, last: at, rank, phrase });
+    else Object.assign(lastGroup, { last: at }, rank > lastGroup.rank && { rank, phrase });
   }
   return merged.map(({ last, phrase }) => ({
     at: earlier(after(last, EFFECT_DELAY), endsAt),

@@ -21,7 +21,7 @@ export function trackShownDrill(viewStore: ViewStore, drillStore: StoreApi<Drill
     saveShownDrill(isOpen ? buildDrillFragment(table.value, searches, selected) : undefined);
   };
   drillStore.subscribe(save);
-  viewStore.subscribe((now, previous) => {
-    if (isDrillOpen(now) !== isDrillOpen(previous)) save();
+  viewStore.subscribe((current, previous) => {
+    if (isDrillOpen(current) !== isDrillOpen(previous)) save();
   });
 }

@@ -91,8 +91,8 @@ export function describeSequence(history: ItemHistory, steps: readonly SequenceS
   if (history.total === 0) return "No client has read or written this product yet.";
   if (!steps.some(({ bar }) => bar.operation.kind === "read")) return "There is no read result to explain here.";
   const unexplainedStep = steps.find(isUnexplained);
-  const checked = history.total >= MAX_RECORDED_OPERATIONS ? "the recorded part" : "the history so far";
-  if (unexplainedStep === undefined) return `This sequence explains every read, so ${checked} is linearizable.`;
+  const scopeText = history.total >= MAX_RECORDED_OPERATIONS ? "the recorded part" : "the history so far";
+  if (unexplainedStep === undefined) return `This sequence explains every read, so ${scopeText} is linearizable.`;
   const { id, client, value = 0 } = unexplainedStep.bar.operation;
   const hasReadSince = history.operations.some(
     (operation) => operation.client === client && operation.kind === "read" && operation.id > id,

@@ -58,9 +58,9 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
   const canvas = useRef<HTMLCanvasElement>(null);
   const stage = useStore(scene.store, (state) => state.stage);
   const zoom = useStore(scene.store, (state) => state.zoom);
-  const large = useStore(scene.store, (state) => state.large);
+  const shownReplica = useStore(scene.store, (state) => state.large);
   const isDown = useView(({ replicas }) =>
-    replicas.some((candidate) => candidate.replicaId === large && !candidate.alive),
+    replicas.some((candidate) => candidate.replicaId === shownReplica && !candidate.alive),
   );
   useEffect(() => {
     const created = new InteractiveMap({
@@ -85,8 +85,8 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
     requestAnimationFrame(() => surface.current?.scrollIntoView({ block: "nearest" }));
   }, [scene, map, mark]);
   const text =
-    isDown && large !== "all"
-      ? `${shownName(large)} is down, so it has nothing in memory.`
+    isDown && shownReplica !== "all"
+      ? `${shownName(shownReplica)} is down, so it has nothing in memory.`
       : describeMapStatus(stage, scene.model.size === 0);
   const onKey = (event: React.KeyboardEvent) => {
     if (map === undefined || event.ctrlKey || event.metaKey || event.altKey || !handleKey(map, event.key)) return;

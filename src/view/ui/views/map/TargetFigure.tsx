@@ -57,7 +57,7 @@ function PathHop({ curve, size, durationMs }: HopProps): ReactNode {
 }
 
 interface Label {
-  readonly at: Point;
+  readonly point: Point;
   readonly text: string;
 }
 
@@ -69,9 +69,9 @@ interface LabelsProps {
 
 function Labels({ labels, taken, size: { width, height, em } }: LabelsProps): ReactNode {
   const placedBoxes: Box[] = [];
-  return labels.map(({ at, text }) => {
+  return labels.map(({ point, text }) => {
     const size = { width: text.length * CHARACTER_WIDTH * em, height: em };
-    const box = placeLabelBeside(at, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placedBoxes]);
+    const box = placeLabelBeside(point, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placedBoxes]);
     placedBoxes.push(box);
     return (
       <text key={text} className="bold" {...centreOf(box)}>
@@ -142,24 +142,26 @@ export function TargetFigure({
   const [start, end] = [stops[0], isFinished && isDeadEnd ? stops.at(-1) : undefined];
   const bestMissedItem = markedItems.find(({ mark }) => mark === "skipped");
   const labels = [
-    ...(start ? [{ at: locate(start), text: "start" }] : []),
-    ...(end ? [{ at: locate(end), text: "dead end" }] : []),
-    ...(end && bestMissedItem ? [{ at: locate(bestMissedItem), text: "missed" }] : []),
-    ...(hops === 0 ? [{ at: centre, text: "query" }] : []),
+    ...(start ? [{ point: locate(start), text: "start" }] : []),
+    ...(end ? [{ point: locate(end), text: "dead end" }] : []),
+    ...(end && bestMissedItem ? [{ point: locate(bestMissedItem), text: "missed" }] : []),
+    ...(hops === 0 ? [{ point: centre, text: "query" }] : []),
   ];
   const ringLabels: Label[] = [];
   for (const { score, radius } of diameter < MIN_EMS_FOR_SCALE * em ? [] : target.rings) {
     const point = { x: centre.x, y: centre.y - radius * scale };
     // On a small target, the labels of neighbouring rings would overlap.
-    const fitsLabel = point.y > 0.6 * em && (ringLabels.at(-1)?.at.y ?? centre.y) - point.y > 1.2 * em;
-    if (fitsLabel) ringLabels.push({ at: point, text: String(score).replace("-", "−") });
+    const fitsLabel = point.y > 0.6 * em && (ringLabels.at(-1)?.point.y ?? centre.y) - point.y > 1.2 * em;
+    if (fitsLabel) ringLabels.push({ point, text: String(score).replace("-", "−") });
   }
   const outermost = ringLabels.pop();
   if (outermost !== undefined) ringLabels.push({ ...outermost, text: `similarity ${outermost.text}` });
   const occupiedBoxes = [
     boxCentredAt(centre, { width: 2 * em, height: end ? 4 * em : em }),
     ...curves.flat().map((point) => boxCentredAt(point, { width: markSize, height: markSize })),
-    ...ringLabels.map(({ at, text }) => boxCentredAt(at, { width: text.length * CHARACTER_WIDTH * em, height: em })),
+    ...ringLabels.map(({ point, text }) =>
+      boxCentredAt(point, { width: text.length * CHARACTER_WIDTH * em, height: em }),
+    ),
     ...[...markedItems, ...stops].map((node) =>
       boxCentredAt(locate(node), { width: 3 * markSize, height: 3 * markSize }),
     ),
@@ -182,8 +184,8 @@ export function TargetFigure({
           d={dots}
           strokeWidth={markSize * (points.length > SMALL_ABOVE_POINTS ? 0.4 : 0.7)}
         />
-        {ringLabels.map(({ text, at }) => (
-          <text key={text} className="target-scale" {...at}>
+        {ringLabels.map(({ text, point }) => (
+          <text key={text} className="target-scale" {...point}>
             {text}
           </text>
         ))}

@@ -27,8 +27,8 @@ export interface AreaLabelStyle {
    */
   readonly islandsOf: (model: MapModel, points: readonly AreaPoint[], regionRadius: number) => readonly string[];
   readonly sizeOf: (context: MapPaintContext, island: string) => { readonly width: number; readonly height: number };
-  /** Draws the name of an island. `left` is the left end of its baseline. */
-  readonly paint: (context: MapPaintContext, island: string, left: Point) => void;
+  /** Draws the name of an island. `origin` is the left end of its baseline. */
+  readonly paint: (context: MapPaintContext, island: string, origin: Point) => void;
   /** True if every island needs its name, even where it covers points. */
   readonly isNeeded: boolean;
   /** Returns a cache key for labels that can change while the viewport and layout stay the same. */
@@ -58,8 +58,8 @@ export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
     const size = fontSizeFor(context);
     return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.unit };
   },
-  paint: (context, kind, left) =>
-    paintText(context, kind, left, { size: fontSizeFor(context), colour: context.colours.ink }),
+  paint: (context, kind, origin) =>
+    paintText(context, kind, origin, { size: fontSizeFor(context), colour: context.colours.ink }),
   isNeeded: false,
 };
 
@@ -92,7 +92,7 @@ export class AreaLabels {
     context: MapPaintContext,
     model: MapModel,
     map: NamedMap,
-    fit: MapTransform,
+    transform: MapTransform,
     regionRadius: number,
   ): readonly PlacedMapLabel[] {
     const { home } = map;
@@ -104,8 +104,8 @@ export class AreaLabels {
       this.#names = this.#placeLabels(context, model, map);
     }
     const applyZoom = ({ x, y }: Point) => ({
-      x: ((x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX,
-      y: ((y - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY,
+      x: ((x - home.shiftX) / home.scaleX) * transform.scaleX + transform.shiftX,
+      y: ((y - home.shiftY) / home.scaleY) * transform.scaleY + transform.shiftY,
     });
     // Move each label with its anchor point, and outwards as the shading grows, so that it stays at its area's edge.
     return this.#names.flatMap(({ anchor, island, ...name }) => {

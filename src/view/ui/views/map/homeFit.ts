@@ -40,9 +40,9 @@ export function fitMapToWindow(model: MapModel, mapWindow: MapWindow): MapTransf
   const window = { width, height, margin: reach + 8, taken, reach };
   const currentRotation = model.turn === NO_ROTATION ? undefined : model.turn;
   // Keep the rotation fixed in a lesson, where on a phone the map's height varies with the text below it.
-  const low = { ...window, height: Math.min(height, MIN_HEIGHT_RATIO * width) };
+  const lowWindow = { ...window, height: Math.min(height, MIN_HEIGHT_RATIO * width) };
   const preferredRotation = isTold
-    ? (currentRotation ?? chooseMapOrientation(places, count, low).turn)
+    ? (currentRotation ?? chooseMapOrientation(places, count, lowWindow).turn)
     : currentRotation;
   const { turn, fit } = chooseMapOrientation(places, count, window, preferredRotation, isTold);
   model.turnTo(turn);

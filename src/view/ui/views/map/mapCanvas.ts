@@ -42,7 +42,7 @@ export class MapCanvas {
   readonly #colours: Palette;
   readonly #ratio: number;
   readonly #radius: number;
-  readonly #signs = new Map<ReplicaItemState, HTMLCanvasElement>();
+  readonly #stateSprites = new Map<ReplicaItemState, HTMLCanvasElement>();
   #layer: Layer | undefined;
 
   /** `radius` is an icon's radius in CSS pixels, before the UI scale is applied. */
@@ -112,7 +112,7 @@ export class MapCanvas {
     const { places, standings, size, key, fillOf, paintHeld } = points;
     const { context, canvas } = layer;
     const [left, top] = [OVERSCAN_RATIO * this.width, OVERSCAN_RATIO * this.height];
-    const [layerWidth, high] = [canvas.width / this.#ratio, canvas.height / this.#ratio];
+    const [layerWidth, layerHeight] = [canvas.width / this.#ratio, canvas.height / this.#ratio];
     const pointsByState = new Map<number, number[]>();
     const colouredPoints: [x: number, y: number, fill: string][] = [];
     const regionPoints: number[] = [];
@@ -123,7 +123,7 @@ export class MapCanvas {
       if (code === 0) continue;
       const x = (places[2 * position] ?? 0) * fit.scaleX + fit.shiftX + left;
       const y = (places[2 * position + 1] ?? 0) * fit.scaleY + fit.shiftY + top;
-      if (x < -margin || y < -margin || x > layerWidth + margin || y > high + margin) continue;
+      if (x < -margin || y < -margin || x > layerWidth + margin || y > layerHeight + margin) continue;
       regionPoints.push(x, y);
       if (paintHeld !== undefined) heldItems.push({ x, y, position });
       const fill = code === HELD_CODE ? fillOf?.(position) : undefined;
@@ -136,7 +136,7 @@ export class MapCanvas {
       else statePoints.push(x, y);
     }
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
-    context.clearRect(0, 0, layerWidth, high);
+    context.clearRect(0, 0, layerWidth, layerHeight);
     const radius = this.#pointRadius(regionRadius);
     if (paintHeld !== undefined)
       paintHeld({ context, colours: this.#colours, items: heldItems, reach: regionRadius, radius });
@@ -227,8 +227,8 @@ export class MapCanvas {
 
   #paintSigns(context: CanvasRenderingContext2D, itemState: ReplicaItemState, points: readonly number[]): void {
     const draw = (stamp: CanvasRenderingContext2D) => paintStateIcon(stamp, itemState, this.#radius, this.#colours);
-    const sprite = this.#signs.get(itemState) ?? this.#createSprite(this.#radius * 1.3 + 2, draw);
-    this.#signs.set(itemState, sprite);
+    const sprite = this.#stateSprites.get(itemState) ?? this.#createSprite(this.#radius * 1.3 + 2, draw);
+    this.#stateSprites.set(itemState, sprite);
     this.#stamp(context, points, sprite);
   }
 }

@@ -5,7 +5,7 @@ import type { MapModel } from "./mapModel.ts";
 /** Returns the indices of the items within a viewport of the given size. */
 export function listVisibleItems(
   model: MapModel,
-  fit: MapTransform,
+  transform: MapTransform,
   itemStates: Uint8Array,
   width: number,
   height: number,
@@ -13,7 +13,7 @@ export function listVisibleItems(
   const visibleItems: number[] = [];
   for (let position = 0; position < model.size; position += 1) {
     if ((itemStates[position] ?? 0) === 0) continue;
-    const { x, y } = itemPixel(model.places, position, fit);
+    const { x, y } = itemPixel(model.places, position, transform);
     if (x >= 0 && y >= 0 && x <= width && y <= height) visibleItems.push(position);
   }
   return visibleItems;

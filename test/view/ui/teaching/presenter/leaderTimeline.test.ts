@@ -12,7 +12,7 @@ import { aLeadership, r1, r3 } from "../../../../support/frameBuilders.ts";
 
 it("uses the past tense for a former leader and the present for the current one", () => {
   const terms = [aLeadership(r1, 1, millis(100), seconds(10)), aLeadership(r3, 3, millis(10_190))];
-  const said = (now: number) => layoutTermSegments(terms, millis(now)).map(({ say }) => say);
+  const said = (now: number) => layoutTermSegments(terms, millis(now)).map(({ label }) => label);
   expect(said(9_999)).toEqual(["r1 leads term 1"]);
   expect(said(10_100)).toEqual(["r1 led term 1"]);
   expect(said(10_200)).toEqual(["r1 led term 1", "r3 leads term 3"]);
@@ -27,7 +27,7 @@ it("says “leads” only for current leaders, and keeps segments within bounds"
       );
       const shown = layoutTermSegments(terms, millis(now));
       const leading = terms.filter(({ from, to }) => from < millis(now) && to !== undefined && millis(now) < to);
-      expect(shown.flatMap(({ say }) => (say.includes("leads") ? [say] : []))).toEqual(
+      expect(shown.flatMap(({ label }) => (label.includes("leads") ? [label] : []))).toEqual(
         leading.map(({ replicaId, term }) => `${nameOf(replicaId)} leads term ${term}`),
       );
       for (const { left, width } of shown) {
@@ -40,7 +40,7 @@ it("says “leads” only for current leaders, and keeps segments within bounds"
 
 it("labels a period without a leader, and names a newly elected one", () => {
   const terms = [aLeadership(r1, 1, seconds(0), seconds(10)), aLeadership(r3, 3, seconds(60))];
-  const said = (now: number) => findLongestLeaderGap(layoutTermSegments(terms, seconds(now)))?.say;
+  const said = (now: number) => findLongestLeaderGap(layoutTermSegments(terms, seconds(now)))?.label;
   expect(said(9)).toBeUndefined();
   expect(said(30)).toBe("no leader");
   expect(said(60.001)).toBe("no leader, then r3 leads term 3");

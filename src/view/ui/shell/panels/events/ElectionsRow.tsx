@@ -22,7 +22,7 @@ export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
   const { events, elections } = row;
   const { at, sequence } = elections.at(-1) ?? elections[0];
   const text = describeFeedRow(row, context);
-  const left = events.length - MAX_LISTED_EVENTS;
+  const unlistedCount = events.length - MAX_LISTED_EVENTS;
   const Icon = isOpen ? ChevronDown : ChevronRight;
   return (
     <EventLine event={events[0]} isLater={isLater}>
@@ -50,7 +50,7 @@ export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
                   {formatClock(event.at)} {describeEvent(event, context)}
                 </li>
               ))}
-            {left > 0 ? <li>Older entries not shown: {formatCount(left)}.</li> : null}
+            {unlistedCount > 0 ? <li>Older entries not shown: {formatCount(unlistedCount)}.</li> : null}
           </ol>
         ) : null}
       </div>

@@ -64,7 +64,7 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
     // The user may have closed the form while the model was loading.
     if (form.current === null) return;
     if (embedResult?.ok === false) return setProblems({ description: embedResult.message });
-    const basis = isImportedDataset(dataset)
+    const vectorInfo = isImportedDataset(dataset)
       ? { dimension: dataset.dimension, values: embedResult?.vector ?? item?.latest?.embedding.values }
       : undefined;
     // If the word vectors fail to load, building the draft reports the error.
@@ -73,7 +73,7 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
       kind,
       item?.id ?? (await findFreeId(services.session)),
       fields,
-      basis,
+      vectorInfo,
       embedding,
     );
     if (!draftResult.ok) return setProblems(draftResult.problems);

@@ -38,7 +38,7 @@ function PriceForm({ item, client, children }: RequestProps & { readonly childre
     setProblem(undefined);
     setSentIds([price]);
     if (await sendItemRequest(services, { kind: "write", client, draft }, ({ message }) => setProblem(message)))
-      setTypedText((now) => (now === text ? undefined : now));
+      setTypedText((current) => (current === text ? undefined : current));
   };
   return (
     <form

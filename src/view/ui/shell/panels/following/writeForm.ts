@@ -80,9 +80,9 @@ function toFieldProblems(issues: readonly z.core.$ZodIssue[]): FieldProblems {
 }
 
 function productDraft(id: string, fields: WriteFields, embedding?: ShopEmbedding): DraftResult {
-  const checked = productSchema.safeParse({ ...fields, price: fields.price.trim() || "0" });
-  if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
-  const { name, description, category, price } = checked.data;
+  const checkResult = productSchema.safeParse({ ...fields, price: fields.price.trim() || "0" });
+  if (!checkResult.success) return { ok: false, problems: toFieldProblems(checkResult.error.issues) };
+  const { name, description, category, price } = checkResult.data;
   const embedResult = embedProduct(name, description, category, embedding);
   if (!embedResult.ok) return { ok: false, problems: { name: embedResult.message } };
   const priceCents = parsePrice(price) ?? 0;
@@ -91,13 +91,13 @@ function productDraft(id: string, fields: WriteFields, embedding?: ShopEmbedding
 }
 
 function colourDraft(id: string, fields: WriteFields): DraftResult {
-  const checked = colourSchema.safeParse(fields);
-  if (!checked.success) return { ok: false, problems: toFieldProblems(checked.error.issues) };
-  const parsed = parseColour(checked.data.hex);
+  const checkResult = colourSchema.safeParse(fields);
+  if (!checkResult.success) return { ok: false, problems: toFieldProblems(checkResult.error.issues) };
+  const parsed = parseColour(checkResult.data.hex);
   if (!parsed.ok) return { ok: false, problems: { hex: parsed.message } };
   const embedding = embedQuery("colours", parsed.hex);
   if (!embedding.ok) return { ok: false, problems: { hex: embedding.message } };
-  const payload = { kind: "colour" as const, name: checked.data.name, hex: parsed.hex };
+  const payload = { kind: "colour" as const, name: checkResult.data.name, hex: parsed.hex };
   return { ok: true, draft: { kind: "put", id, values: embedding.vector, payload } };
 }
 
@@ -110,10 +110,10 @@ function parseVector(text: string, dimension: number): Float32Array | string {
   const invalidPart = parts.find((part) => !Number.isFinite(Number(part)));
   if (invalidPart !== undefined) return `“${invalidPart.slice(0, 24)}” is not a number.`;
   if (parts.length !== dimension) return `This vector has ${parts.length} numbers, but the dataset needs ${dimension}.`;
-  const sums = parts.map(Number);
-  const largest = sums.reduce((max, value) => Math.max(max, Math.abs(value)), 0);
+  const components = parts.map(Number);
+  const largest = components.reduce((max, value) => Math.max(max, Math.abs(value)), 0);
   return (
-    tryNormalize(sums.map((value) => value / (largest || 1))) ??
+    tryNormalize(components.map((value) => value / (largest || 1))) ??
     "The vector cannot be all zeros, because it would have no direction."
   );
 }
@@ -128,12 +128,12 @@ function rowDraft(id: string, fields: WriteFields, { dimension, values }: RowVec
 
 const NO_BASIS: RowVectorInfo = { dimension: 0, values: undefined };
 
-/** Returns a write, or error messages by field. `basis` applies only to imported rows. */
+/** Returns a write, or error messages by field. `vectorInfo` applies only to imported rows. */
 export function parseWriteForm(
   kind: ItemPayload["kind"],
   id: string,
   fields: WriteFields,
-  basis: RowVectorInfo = NO_BASIS,
+  vectorInfo: RowVectorInfo = NO_BASIS,
   embedding?: ShopEmbedding,
 ): DraftResult {
   switch (kind) {
@@ -142,7 +142,7 @@ export function parseWriteForm(
     case "colour":
       return colourDraft(id, fields);
     case "row":
-      return rowDraft(id, fields, basis);
+      return rowDraft(id, fields, vectorInfo);
   }
 }
 

@@ -25,14 +25,14 @@ interface Group {
 function listUnmigratedGroups(
   { cluster, workload }: RunConfig,
   homes: ReadonlyMap<ClientId, number>,
-  second: readonly ClientId[],
+  migratedIds: readonly ClientId[],
 ): readonly Group[] {
-  const left = clientIds(workload.clients).filter((id) => !second.includes(id));
+  const remainingIds = clientIds(workload.clients).filter((id) => !migratedIds.includes(id));
   const regions = cluster.regions.map(({ name, replicas }) => {
-    return { name, clients: left.filter((id) => replicas.some((replica) => replica === homes.get(id))) };
+    return { name, clients: remainingIds.filter((id) => replicas.some((replica) => replica === homes.get(id))) };
   });
-  const parts = regions.filter(({ clients }) => clients.length > 0 && clients.length < left.length);
-  return left.length === 0 ? [] : [{ name: "everybody", clients: left }, ...parts];
+  const parts = regions.filter(({ clients }) => clients.length > 0 && clients.length < remainingIds.length);
+  return remainingIds.length === 0 ? [] : [{ name: "everybody", clients: remainingIds }, ...parts];
 }
 
 function describeMigrationProgress({ second, left }: EmbeddingFrame): string {

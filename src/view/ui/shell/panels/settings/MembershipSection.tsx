@@ -55,13 +55,13 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
   const { membershipChange = "single", changeCounts = "written", rules } = cluster;
   const update = (
-    changed: { readonly membershipChange: MembershipChange } | { readonly changeCounts: ConfigTakesEffect },
+    changes: { readonly membershipChange: MembershipChange } | { readonly changeCounts: ConfigTakesEffect },
   ) =>
     void changeConfig(services, ({ cluster: newest }) => ({
       kind: "setMembership",
       membershipChange: newest.membershipChange ?? "single",
       changeCounts: newest.changeCounts ?? "written",
-      ...changed,
+      ...changes,
     }));
   return (
     <>

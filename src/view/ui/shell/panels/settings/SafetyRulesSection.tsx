@@ -50,10 +50,10 @@ export function describeRule(
 
 /** Counts the rules in `notes` that were turned off, or else the optional ones that are on. */
 export function summarizeRuleChanges(notes: RuleNotes, rules: Rules): string | undefined {
-  const changed = notes.filter(([rule]) => rules[rule] !== DEFAULT_RULES[rule]);
-  const disabledRules = changed.filter(([rule]) => !rules[rule]);
+  const changedRules = notes.filter(([rule]) => rules[rule] !== DEFAULT_RULES[rule]);
+  const disabledRules = changedRules.filter(([rule]) => !rules[rule]);
   if (disabledRules.length > 0) return `${plural(disabledRules.length, "rule")} off`;
-  return changed.length === 0 ? undefined : plural(changed.length, "extra rule");
+  return changedRules.length === 0 ? undefined : plural(changedRules.length, "extra rule");
 }
 
 /** A switch for each rule in `notes`. */

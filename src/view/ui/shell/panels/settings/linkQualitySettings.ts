@@ -62,9 +62,9 @@ function mixturePartAt(model: LatencyModel, partIndex: number): MixturePart | un
   return model.kind === "mixture" ? model.parts[partIndex] : undefined;
 }
 
-function withPart(model: LatencyModel, partIndex: number, changed: Partial<MixturePart>): LatencyModel {
+function withPart(model: LatencyModel, partIndex: number, changes: Partial<MixturePart>): LatencyModel {
   if (model.kind !== "mixture") return model;
-  return { ...model, parts: model.parts.map((part, index) => (index === partIndex ? { ...part, ...changed } : part)) };
+  return { ...model, parts: model.parts.map((part, index) => (index === partIndex ? { ...part, ...changes } : part)) };
 }
 
 /** Selects the component of a mixture at `partIndex`. */
@@ -132,15 +132,15 @@ const LATENCY = inMillis(LIMITS.latency);
 
 /** The fields of a constant or uniform distribution. A constant one counts as uniform with a jitter of 0. */
 function plainFields(model: LatencyModel): readonly ModelField[] {
-  const low = shortestLatency(model);
-  const spread = toMillis(longestLatency(model)) - toMillis(low);
+  const shortest = shortestLatency(model);
+  const spread = toMillis(longestLatency(model)) - toMillis(shortest);
   const createModel = (from: number, jitter: number): LatencyModel =>
     jitter === 0
       ? { kind: "constant", value: millis(from) }
       : { kind: "uniform", low: millis(from), high: millis(from + jitter) };
   return [
-    { label: "Latency", ...LATENCY, value: toMillis(low), change: (value) => createModel(value, spread) },
-    { label: "Jitter", ...LATENCY, value: spread, change: (value) => createModel(toMillis(low), value) },
+    { label: "Latency", ...LATENCY, value: toMillis(shortest), change: (value) => createModel(value, spread) },
+    { label: "Jitter", ...LATENCY, value: spread, change: (value) => createModel(toMillis(shortest), value) },
   ];
 }
 

@@ -18,10 +18,10 @@ export interface NumberSetting extends NamedRange {
  */
 function buildTimingsCommand(
   { cluster }: RunConfig,
-  changed: Partial<ClusterConfig>,
+  changes: Partial<ClusterConfig>,
   isConfirmed = false,
 ): Command | string {
-  const next = { ...cluster, ...changed };
+  const next = { ...cluster, ...changes };
   const { electionTimeout, heartbeatInterval } = next;
   const problem = checkHeartbeatInterval(cluster) === undefined ? checkHeartbeatInterval(next) : undefined;
   if (problem !== undefined && !isConfirmed) return `${problem} To try it anyway, press Enter or leave the field.`;

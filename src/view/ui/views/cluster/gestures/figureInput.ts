@@ -52,7 +52,7 @@ export function attachFigureInput(
   /** The message under the pointer. Messages are above links and the empty stage, but below replicas and clients. */
   const messageOf = (event: MouseEvent) =>
     figureOf(event)?.matches(WHOLE_FIGURES) === true ? undefined : messageAt(event.clientX, event.clientY);
-  const open = (event: MouseEvent) => {
+  const openMenu = (event: MouseEvent) => {
     const element = figureOf(event);
     const message = messageOf(event);
     if (element === undefined && message === undefined) return;
@@ -79,8 +79,8 @@ export function attachFigureInput(
   const leave = () => onHover(undefined);
   const move = (event: PointerEvent) => surface.toggleAttribute("data-on-message", messageOf(event) !== undefined);
 
-  surface.addEventListener("click", open, { signal });
-  surface.addEventListener("contextmenu", open, { signal });
+  surface.addEventListener("click", openMenu, { signal });
+  surface.addEventListener("contextmenu", openMenu, { signal });
   surface.addEventListener("keydown", press, { signal });
   surface.addEventListener("focusin", focusIn, { signal });
   surface.addEventListener("focusout", focusOut, { signal });

@@ -39,11 +39,11 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
       start = pointerPosition(stage, event);
     })
     .on("drag", (event: StageDragEvent) => {
-      const now = stage.layout();
-      if (start === undefined || now === undefined) return;
+      const currentLayout = stage.layout();
+      if (start === undefined || currentLayout === undefined) return;
       const b = pointerPosition(stage, event);
       if (draft === undefined && distance(start, b) < MIN_DRAG_PX) return;
-      draft = { a: start, b, cut: partitionAlongLine(now, start, b) };
+      draft = { a: start, b, cut: partitionAlongLine(currentLayout, start, b) };
       onDraft(draft);
     })
     .on("end", () => {

@@ -90,8 +90,8 @@ export function attachReplicaDrag(stage: DragStage, { onTake, onPull, onDrop }: 
     .filter(canStartDrag)
     .clickDistance(MIN_DRAG_PX)
     .on("start", (event: StageDragEvent) => {
-      const [now, element] = [stage.layout(), pressedReplica(event.sourceEvent)];
-      dragStart = now && element && startDrag(now, element, pointerPosition(stage, event));
+      const [currentLayout, element] = [stage.layout(), pressedReplica(event.sourceEvent)];
+      dragStart = currentLayout && element && startDrag(currentLayout, element, pointerPosition(stage, event));
     })
     .on("drag", (event: StageDragEvent) => {
       if (dragStart === undefined) return;

@@ -39,7 +39,7 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
   const services = useServices();
   const previewAction = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
-  const hasKey = useView((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
+  const hasShortcut = useView((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
   const join = createWhatIfAction(previewedChange === "joins" ? undefined : { what: "joins" });
   const zone = sharded.config.zones?.find(({ name }) => getRunningMachinesInZone(sharded, name).length > 0)?.name;
   const darken = createWhatIfAction(
@@ -48,7 +48,7 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
   return (
     <>
       <Button aria-pressed={previewedChange === "dies"} onClick={() => void performAction(previewAction, services)}>
-        What if one fails? {hasKey ? <kbd>{formatShortcut(previewAction.key ?? "")}</kbd> : null}
+        What if one fails? {hasShortcut ? <kbd>{formatShortcut(previewAction.key ?? "")}</kbd> : null}
       </Button>
       {canAddMachine(sharded) ? (
         <Button aria-pressed={previewedChange === "joins"} onClick={() => join(services)}>
@@ -98,7 +98,7 @@ export function GridFooter({
   const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
   const group = findGroup(sharded.shards[0]);
   const roles = new Set(group?.members.map((member) => roleOfMember(group, member)));
-  const signs = [
+  const legendItems = [
     [copySign.sign, copySign.words, true],
     ["inSync", "in sync", sharded.shards[0]?.controller !== undefined],
     ["asked", "queried", marksQueried && answers.length > 0],
@@ -119,7 +119,7 @@ export function GridFooter({
     <div ref={ref} className="shards-foot row wrap quiet pad-y-1" data-legend={hasLegend}>
       {hasButtons ? <WhatIfButtons sharded={sharded} previewedChange={previewedChange} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
-        {signs.map(([symbol, text, isUsed]) =>
+        {legendItems.map(([symbol, text, isUsed]) =>
           hasLegend && isUsed ? (
             <li key={symbol} data-sign={symbol}>
               {text}

@@ -142,8 +142,10 @@ export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedg
   const totalTime = Math.max(1, between(askedAt, endedAt));
   const latency = between(askedAt, part.endedAt);
   const machines = part.asked.flatMap(({ copy, at }) => {
-    const now = copies[slotOf(copy)]?.machine;
-    return now === undefined ? [] : machineName(machineAt(arrivals ?? [], { shard, copy }, at, now));
+    const currentMachine = copies[slotOf(copy)]?.machine;
+    return currentMachine === undefined
+      ? []
+      : machineName(machineAt(arrivals ?? [], { shard, copy }, at, currentMachine));
   });
   const [first, ...laterMachines] = new Set(machines);
   const isSilent = part.outcome !== "answered";

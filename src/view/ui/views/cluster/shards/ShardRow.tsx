@@ -151,9 +151,9 @@ export function ShardRow(row: RowProps) {
   const hues = useMemo(() => stableTermHues(leaders ?? []), [leaders]);
   const marksQueried = useView(showsQueriedMarks);
   const { copies, leader } = frame;
-  const open = () => services.store.getState().showShard(shard);
+  const openShard = () => services.store.getState().showShard(shard);
   const onClick = ({ target }: MouseEvent) => {
-    if (target instanceof Element && target.closest("button") === null) open();
+    if (target instanceof Element && target.closest("button") === null) openShard();
   };
   const part = answer?.parts.find((candidate) => candidate.shard === shard);
   const queriedSlots = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
@@ -182,7 +182,7 @@ export function ShardRow(row: RowProps) {
             id={`shard-${shardName(shard)}`}
             className="shards-name large bold to-middle round target"
             aria-label={`Open shard ${shardName(shard)}`}
-            onClick={open}
+            onClick={openShard}
           >
             {shardName(shard)}
           </button>

@@ -33,7 +33,7 @@ function sidesOf(sharded: ShardedClusterFrame): readonly number[] {
 
 /** Draws each shard's replication messages on a canvas that spans its row. */
 export class RowMessageRenderer {
-  readonly #field: HTMLElement;
+  readonly #container: HTMLElement;
   readonly #rows = new Map<HTMLCanvasElement, Row>();
   readonly #surface: CanvasSurface;
   readonly #unsubscribe: () => void;
@@ -43,7 +43,7 @@ export class RowMessageRenderer {
   #drawnAt: number | undefined;
 
   constructor(field: HTMLElement, frames: FrameSource) {
-    this.#field = field;
+    this.#container = field;
     this.#surface = new CanvasSurface(field, () => {
       this.#measured = "";
       if (frames.latest !== undefined) this.#draw(frames.latest);
@@ -75,11 +75,11 @@ export class RowMessageRenderer {
 
   #draw(frame: Frame): void {
     const { sharded, shardFlights = [] } = frame;
-    const canvases = [...this.#field.getElementsByTagName("canvas")];
+    const canvases = [...this.#container.getElementsByTagName("canvas")];
     const [first] = canvases;
     if (sharded === undefined || first === undefined) return;
     // The "What if one joins?" preview adds a column.
-    const columnCount = Number(this.#field.style.getPropertyValue("--columns")) || sharded.machines.length;
+    const columnCount = Number(this.#container.style.getPropertyValue("--columns")) || sharded.machines.length;
     this.#measure(first, `${canvases.length} ${columnCount}`);
     const realNow = performance.now();
     const elapsed = this.#drawnAt === undefined ? 0 : (realNow - this.#drawnAt) / 1000;
@@ -99,7 +99,7 @@ export class RowMessageRenderer {
     const inFlight = frame.flights.filter((flight) => isInFlight(flight, virtualNow));
     traffic.observe(inFlight, elapsed, playbackRate, playing);
     const isTooFast = playing && traffic.tooQuick;
-    const field: MessageArea = {
+    const messageArea: MessageArea = {
       size: row.size,
       isCrowd: false,
       links: [],
@@ -112,7 +112,7 @@ export class RowMessageRenderer {
     };
     const { palette, resolution, isStill } = this.#surface;
     // Omitting the replicas suppresses message captions, which would not fit in a row.
-    flights.draw({ ...frame, replicas: [] }, field, {
+    flights.draw({ ...frame, replicas: [] }, messageArea, {
       palette,
       resolution,
       isStill,

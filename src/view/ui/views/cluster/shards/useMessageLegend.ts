@@ -35,10 +35,10 @@ function deriveMessageLegend(frame: Frame | undefined): MessageLegend {
 
 export function useMessageLegend(): MessageLegend {
   const { frames } = useServices();
-  const [signs, setSigns] = useState(() => deriveMessageLegend(frames.latest));
+  const [legend, setLegend] = useState(() => deriveMessageLegend(frames.latest));
   useEffect(
-    () => frames.subscribe((frame) => setSigns((previous) => keepIfEqual(previous, deriveMessageLegend(frame)))),
+    () => frames.subscribe((frame) => setLegend((previous) => keepIfEqual(previous, deriveMessageLegend(frame)))),
     [frames],
   );
-  return signs;
+  return legend;
 }

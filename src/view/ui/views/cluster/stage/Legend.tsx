@@ -78,7 +78,10 @@ function logCell(state: "committed" | "appended" | "covered" | "elsewhere", stri
 }
 
 function explainMember(role: MemberRole) {
-  return { name: MEMBER_ROLE_LABELS[role], sign: <MemberMark member={role} x={-10} y={-10} width={20} height={20} /> };
+  return {
+    name: MEMBER_ROLE_LABELS[role],
+    symbol: <MemberMark member={role} x={-10} y={-10} width={20} height={20} />,
+  };
 }
 
 const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
@@ -96,43 +99,43 @@ const BOX_PATH = "M-4.5-4.5h9v9h-9Z";
 
 /** Labels and icons for leader-based clusters. */
 const MARKS: Readonly<
-  Record<Exclude<LegendMark, LeaderlessMark>, { readonly name: string; readonly sign: ReactNode }>
+  Record<Exclude<LegendMark, LeaderlessMark>, { readonly name: string; readonly symbol: ReactNode }>
 > = {
   leader: {
     name: "leader",
-    sign: (
+    symbol: (
       <>
         <circle r={9.5} strokeWidth={3} className="ink" />
         <circle r={5} data-paint="solid" />
       </>
     ),
   },
-  candidate: { name: "candidate", sign: <path data-paint="solid" d="M0-10L10 0L0 10L-10 0Z" /> },
-  learner: { name: "learner (no vote)", sign: DASHED_RING },
-  joining: { name: "learner", sign: DASHED_RING },
+  candidate: { name: "candidate", symbol: <path data-paint="solid" d="M0-10L10 0L0 10L-10 0Z" /> },
+  learner: { name: "learner (no vote)", symbol: DASHED_RING },
+  joining: { name: "learner", symbol: DASHED_RING },
   leading: explainMember("leading"),
   successor: explainMember("successor"),
   voting: explainMember("voting"),
   away: explainMember("away"),
   inSync: {
     name: "in-sync set",
-    sign: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,
+    symbol: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,
   },
-  committed: { name: "committed", sign: logCell("committed") },
-  appended: { name: "uncommitted", sign: logCell("appended") },
-  olderTerm: { name: "older term", sign: logCell("committed") },
-  covered: { name: "in a snapshot", sign: logCell("covered") },
-  lacking: { name: "missing", sign: logCell("elsewhere") },
-  commit: { name: "commit index", sign: <path strokeWidth={4} d="M0-11V11" /> },
-  applied: { name: "applied", sign: <path className="filled" d="M0-5l6 9h-12Z" /> },
-  waiting: { name: "queued", sign: <path className="filled quiet" d={BOX_PATH} /> },
-  owed: { name: "waiting for a leader", sign: <path className="quiet" d={BOX_PATH} /> },
-  dropped: { name: "dropped", sign: <path strokeWidth={2} d={burstPath(0.5)} /> },
-  atRisk: { name: "acknowledged, at risk", sign: crossedCell("stage-at-risk") },
-  doomed: { name: "acknowledged, but lost", sign: crossedCell("lost") },
+  committed: { name: "committed", symbol: logCell("committed") },
+  appended: { name: "uncommitted", symbol: logCell("appended") },
+  olderTerm: { name: "older term", symbol: logCell("committed") },
+  covered: { name: "in a snapshot", symbol: logCell("covered") },
+  lacking: { name: "missing", symbol: logCell("elsewhere") },
+  commit: { name: "commit index", symbol: <path strokeWidth={4} d="M0-11V11" /> },
+  applied: { name: "applied", symbol: <path className="filled" d="M0-5l6 9h-12Z" /> },
+  waiting: { name: "queued", symbol: <path className="filled quiet" d={BOX_PATH} /> },
+  owed: { name: "waiting for a leader", symbol: <path className="quiet" d={BOX_PATH} /> },
+  dropped: { name: "dropped", symbol: <path strokeWidth={2} d={burstPath(0.5)} /> },
+  atRisk: { name: "acknowledged, at risk", symbol: crossedCell("stage-at-risk") },
+  doomed: { name: "acknowledged, but lost", symbol: crossedCell("lost") },
   members: {
     name: "membership change",
-    sign: (
+    symbol: (
       <g className="stage-cell" data-state="committed">
         <rect x={-8} y={-9} width={16} height={18} rx={16} />
       </g>
@@ -140,24 +143,24 @@ const MARKS: Readonly<
   },
   voters: {
     name: "responding voters",
-    sign: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
+    symbol: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
   },
-  folded: { name: "hidden entries", sign: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
-  searchable: { name: "nothing left to index", sign: <path className="stage-index-mark" d={BAR_PATH} /> },
+  folded: { name: "hidden entries", symbol: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
+  searchable: { name: "nothing left to index", symbol: <path className="stage-index-mark" d={BAR_PATH} /> },
   awaitingRefresh: {
     name: "next refresh",
-    sign: <path className="stage-index-mark" data-behind="" transform="scale(1.3)" d={HOURGLASS_PATH} />,
+    symbol: <path className="stage-index-mark" data-behind="" transform="scale(1.3)" d={HOURGLASS_PATH} />,
   },
   rebuilding: {
     name: "rebuilding the index",
-    sign: (
+    symbol: (
       <>
         <path className="stage-index-mark" data-behind="" d={BAR_PATH} />
         <path className="stage-index-hatching" d="M-10 4l8-8m-2 8l8-8m-2 8l8-8" />
       </>
     ),
   },
-  traffic: { name: "messages per simulated second", sign: <path className="faint" strokeWidth={6} d="M-10 0H10" /> },
+  traffic: { name: "messages per simulated second", symbol: <path className="faint" strokeWidth={6} d="M-10 0H10" /> },
 };
 
 /** Real time in milliseconds between two updates of the legend. */
@@ -166,7 +169,7 @@ const UPDATE_INTERVAL_MS = 500;
 /** The entries for the current frame. `isTooFast` is true while links show numbers instead of single messages. */
 function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendContent {
   const { frames } = useServices();
-  const [use, setUse] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, leftOut: "" });
+  const [content, setContent] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, leftOut: "" });
   useEffect(() => {
     let checkedAt = Number.NEGATIVE_INFINITY;
     const recentShapes = new Map<MessageShape, SeenShape>();
@@ -179,10 +182,10 @@ function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendCo
       if (frame.playing && now - checkedAt < UPDATE_INTERVAL_MS) return;
       checkedAt = now;
       const next = buildLegendContent(frame, recentShapes, isTooFast(), isDetailed);
-      setUse((previous) => keepIfEqual(previous, next));
+      setContent((previous) => keepIfEqual(previous, next));
     });
   }, [frames, isTooFast, isDetailed]);
-  return use;
+  return content;
 }
 
 interface EntriesProps {
@@ -200,12 +203,12 @@ function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: Ent
     name: MESSAGE_GLYPHS[shape].name,
   }));
   const marks = use.marks.map((mark) => {
-    const { name, sign } = isLeaderlessMark(mark)
-      ? { name: LEADERLESS_MARK_LABELS[mark], sign: leaderlessIcon(mark, use.hue) }
+    const { name, symbol } = isLeaderlessMark(mark)
+      ? { name: LEADERLESS_MARK_LABELS[mark], symbol: leaderlessIcon(mark, use.hue) }
       : MARKS[mark];
     const icon = (
       <Icon half={11} hue={use.cellHues?.[mark] ?? use.hue}>
-        {sign}
+        {symbol}
       </Icon>
     );
     return {
@@ -225,7 +228,7 @@ function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: Ent
 }
 
 /** Measures how many trailing entries overflow the list. */
-function useOverflowCount(list: RefObject<HTMLElement | null>, use: LegendContent): number {
+function useOverflowCount(list: RefObject<HTMLElement | null>, content: LegendContent): number {
   const [overflowCount, setOverflowCount] = useState(0);
   useLayoutEffect(() => {
     const { current: element } = list;
@@ -234,13 +237,13 @@ function useOverflowCount(list: RefObject<HTMLElement | null>, use: LegendConten
       const bounds = element.getBoundingClientRect();
       const boxes = [...element.children].map((entry) => entry.getBoundingClientRect());
       const first = boxes.findIndex(({ right, bottom }) => right > bounds.right + 1 || bottom > bounds.bottom + 1);
-      setOverflowCount(first < 0 ? 0 : use.shapes.length + use.marks.length - first);
+      setOverflowCount(first < 0 ? 0 : content.shapes.length + content.marks.length - first);
     };
     measure();
     const sizes = new ResizeObserver(measure);
     for (const target of [element, ...element.children]) sizes.observe(target);
     return () => sizes.disconnect();
-  }, [list, use]);
+  }, [list, content]);
   return overflowCount;
 }
 
@@ -255,19 +258,19 @@ function FullLegend(props: PopupProps) {
 
 /** The button shows how many entries do not fit, and opens the full legend. */
 export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
-  const use = useLegendContent(tooQuick);
+  const content = useLegendContent(tooQuick);
   const list = useRef<HTMLUListElement>(null);
-  const overflowCount = useOverflowCount(list, use);
+  const overflowCount = useOverflowCount(list, content);
   const name = overflowCount > 0 ? `+${overflowCount}: full legend` : "Full legend";
   return (
     <div className="stage-legend small quiet">
-      <LegendContext value={<Entries use={use} />}>
+      <LegendContext value={<Entries use={content} />}>
         <PopupButton className="fixed" kind="icon" name={name} opens="dialog" popup={FullLegend}>
           {overflowCount > 0 ? `+${overflowCount}` : <List size={16} aria-hidden="true" />}
         </PopupButton>
       </LegendContext>
       <ul className="stage-entries" aria-label="Legend" ref={list}>
-        <Entries use={use} shown={use.shapes.length + use.marks.length - overflowCount} />
+        <Entries use={content} shown={content.shapes.length + content.marks.length - overflowCount} />
       </ul>
     </div>
   );
@@ -281,12 +284,12 @@ export function PresenterLegend({
   readonly tooQuick: () => boolean;
   readonly isDetailed: boolean;
 }) {
-  const use = useLegendContent(tooQuick, isDetailed);
+  const content = useLegendContent(tooQuick, isDetailed);
   const list = useRef<HTMLUListElement>(null);
-  const overflowCount = useOverflowCount(list, use);
+  const overflowCount = useOverflowCount(list, content);
   return (
     <ul className="stage-entries stage-legend-line quiet" aria-label="Legend" ref={list}>
-      <Entries use={use} shown={use.shapes.length + use.marks.length - overflowCount} isBrief />
+      <Entries use={content} shown={content.shapes.length + content.marks.length - overflowCount} isBrief />
     </ul>
   );
 }

@@ -123,7 +123,7 @@ export function MenuEntryList({
   const isPhone = useMediaQuery(NARROW_VIEWPORT);
   const anchor = isPhone ? PAGE_BOTTOM_ANCHOR : anchorElement;
   return (
-    <Menu.Root open={isOpen} onOpenChange={(open) => !open && onClose()} modal={false}>
+    <Menu.Root open={isOpen} onOpenChange={(isNowOpen) => !isNowOpen && onClose()} modal={false}>
       <Menu.Portal container={element.closest("main")}>
         <Menu.Positioner
           anchor={anchor}

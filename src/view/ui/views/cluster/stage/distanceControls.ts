@@ -74,18 +74,19 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
   const showDrag = (next: ReplicaDrag | undefined) => {
     drag = next;
     redraw();
-    const [now, frame] = [layout(), frames.latest];
-    const draggedReplica = next?.hand && now?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
+    const [currentLayout, frame] = [layout(), frames.latest];
+    const draggedReplica = next?.hand && currentLayout?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
     surface.toggleAttribute("data-pulling", draggedReplica !== undefined);
     setVisible(label.element, draggedReplica !== undefined);
-    if (next === undefined || draggedReplica === undefined || now === undefined || frame === undefined) return;
+    if (next === undefined || draggedReplica === undefined || currentLayout === undefined || frame === undefined)
+      return;
     // Put the label above the glyph, where a finger does not cover it.
-    const offset = now.sizes.reach + LABEL_OFFSET;
+    const offset = currentLayout.sizes.reach + LABEL_OFFSET;
     const point = {
       x: draggedReplica.x,
       y: draggedReplica.y - offset > LABEL_OFFSET ? draggedReplica.y - offset : draggedReplica.y + offset,
     };
-    label.say(`${formatLatency(frame, next)} to the nearest replica`, point, now.size);
+    label.say(`${formatLatency(frame, next)} to the nearest replica`, point, currentLayout.size);
   };
 
   attachReplicaDrag(stage, {

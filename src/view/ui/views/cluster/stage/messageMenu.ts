@@ -58,8 +58,8 @@ function chooseMessageAction(flight: MessageFrame): Pick<MenuEntry, "choices" | 
 
 /** A message in words: "vote request r1 → r2, 4 ms to go". */
 function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micros): string {
-  const left = formatDuration(micros(Math.max(0, deliverAt - now)));
-  return `${MESSAGE_GLYPHS[shape].name} ${shownName(from)} → ${shownName(to)}, ${left} to go`;
+  const remainingText = formatDuration(micros(Math.max(0, deliverAt - now)));
+  return `${MESSAGE_GLYPHS[shape].name} ${shownName(from)} → ${shownName(to)}, ${remainingText} to go`;
 }
 
 /** Messages on their way between `a` and `b`, in the order of arrival. */

@@ -203,18 +203,19 @@ function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup
   if (!alive || !isVotingMember(replica) || role === "leader" || !selectSupports(state, "leaderChange")) return [];
   const promoteEntry = commandMenuEntry("promote", "Force promotion", { kind: "promote", replicaId });
   const transferEntry = commandMenuEntry("transfer", "Transfer here", { kind: "transfer", replicaId });
-  const now = replicas.some((otherReplica) => otherReplica.alive && otherReplica.role === "leader")
+  const transferEntries = replicas.some((otherReplica) => otherReplica.alive && otherReplica.role === "leader")
     ? [transferEntry, promoteEntry]
     : [promoteEntry];
   const region = config?.cluster.regions.find(({ replicas }) => replicas.includes(replicaId));
-  if (config === undefined || region === undefined || config.cluster.initialLeader === replicaId) return now;
+  if (config === undefined || region === undefined || config.cluster.initialLeader === replicaId)
+    return transferEntries;
   // A replica that joined later cannot be the initial leader.
-  if (group !== undefined && replicaId > group.atFirst.cluster.replicaCount) return now;
+  if (group !== undefined && replicaId > group.atFirst.cluster.replicaCount) return transferEntries;
   const { name } = region;
   const leadFromEntry: MenuEntry = {
     id: "leadFrom",
     name: "Replay with this leader",
     perform: (services) => replayWithLeader(services, replicaId, name),
   };
-  return [...now, leadFromEntry];
+  return [...transferEntries, leadFromEntry];
 }

@@ -33,11 +33,11 @@ const FALLBACK_SIZE: StageSize = { width: 1124, height: 696 };
 export class StagePainter {
   readonly figure: ClusterFigure;
   readonly #options: PainterOptions;
-  readonly #field: CanvasSurface;
+  readonly #surface: CanvasSurface;
   readonly #unsubscribe: () => void;
   readonly #coarse = matchMedia("(pointer: coarse)");
   #zoom = 1;
-  #growth: number | undefined;
+  #scale: number | undefined;
   #shownLayout: StageLayout | undefined;
   /** The current frame: the newest one, or one that was interpolated on the way to it. */
   #frame: Frame | undefined;
@@ -46,7 +46,7 @@ export class StagePainter {
     const { elements, frames } = options;
     this.#options = options;
     this.figure = new ClusterFigure(elements.surface, elements.canvas, options.changing);
-    this.#field = new CanvasSurface(elements.field, () => this.draw(), { usual: FALLBACK_SIZE });
+    this.#surface = new CanvasSurface(elements.field, () => this.draw(), { usual: FALLBACK_SIZE });
     this.#unsubscribe = frames.subscribe((frame, isKeyFrame) => {
       this.#frame = frame;
       this.draw(isKeyFrame);
@@ -55,12 +55,12 @@ export class StagePainter {
 
   /** Size of the stage in its own units, which are larger than CSS pixels on large screens. */
   get size(): StageSize {
-    return convertToStageUnits(this.#field.size, this.growth);
+    return convertToStageUnits(this.#surface.size, this.growth);
   }
 
   /** CSS pixels for each unit of the stage. */
   get growth(): number {
-    return this.#growth ?? this.#field.palette.grow;
+    return this.#scale ?? this.#surface.palette.grow;
   }
 
   /** Whether the primary pointer is a touchscreen. */
@@ -79,11 +79,11 @@ export class StagePainter {
     const { elements, interestIn, onLayout } = this.#options;
     const frame = this.#frame;
     if (frame === undefined) return;
-    const { palette, resolution, isStill } = this.#field;
+    const { palette, resolution, isStill } = this.#surface;
     const uiState = isKeyFrame ? interestIn(frame) : undefined;
     if (uiState !== undefined) {
-      this.#growth = this.figure.findGrowth(frame, this.#field.size, palette.grow, uiState);
-      writeStyle(elements.plane, "--grow", String(this.#growth));
+      this.#scale = this.figure.findGrowth(frame, this.#surface.size, palette.grow, uiState);
+      writeStyle(elements.plane, "--grow", String(this.#scale));
     }
     const view = {
       size: this.size,
@@ -103,7 +103,7 @@ export class StagePainter {
   }
 
   destroy(): void {
-    this.#field.destroy();
+    this.#surface.destroy();
     this.#unsubscribe();
     this.#options.elements.surface.replaceChildren();
   }

@@ -75,11 +75,11 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const scriptedQuery = useView((state) =>
     isInLesson && search !== undefined ? scriptedQueryText(state, search.answer) : "",
   );
-  const hasKey = isScene && isBySimilarity;
-  const isZoomedOut = hasKey && search !== undefined && !probesOnlyRelevantShards(search);
+  const hasShardLegend = isScene && isBySimilarity;
+  const isZoomedOut = hasShardLegend && search !== undefined && !probesOnlyRelevantShards(search);
   const mapState = useMemo(
-    () => ({ search, isOwn, isNear: isBySimilarity, hasKey, isFar: isZoomedOut }),
-    [search, isOwn, isBySimilarity, hasKey, isZoomedOut],
+    () => ({ search, isOwn, isNear: isBySimilarity, hasKey: hasShardLegend, isFar: isZoomedOut }),
+    [search, isOwn, isBySimilarity, hasShardLegend, isZoomedOut],
   );
   useEffect(() => renderer.show(mapState), [renderer, mapState]);
   // Zoom in on a scripted search to show the items on both sides of a shard border. Stay zoomed out if it also queries
@@ -118,8 +118,10 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
             </div>
           </>
         )}
-        {hasKey ? <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isCramped} /> : null}
-        <ShardMapFooter scene={scene} search={search} isNear={isBySimilarity} hasKey={hasKey} />
+        {hasShardLegend ? (
+          <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isCramped} />
+        ) : null}
+        <ShardMapFooter scene={scene} search={search} isNear={isBySimilarity} hasKey={hasShardLegend} />
         <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
       </div>
     </ClockedSection>

@@ -28,12 +28,12 @@ export function ShardMapFooter({ scene, search, isNear, hasKey }: ShardMapFooter
     ["unasked", "not queried", showsProbed],
     ["missed", "near, but not queried", isMissed],
   ] as const;
-  const signs = allSigns.filter(([, , isUsed]) => isNear && isUsed);
+  const legendItems = allSigns.filter(([, , isUsed]) => isNear && isUsed);
   return (
     <div className="map-foot quiet" data-over="">
       {isNear || hasLost ? (
         <ul className="map-regions gap-4 line wrap" aria-label="Map legend">
-          {signs.map(([symbol, text]) => (
+          {legendItems.map(([symbol, text]) => (
             <li key={symbol} className="row" data-sign={symbol}>
               {text}
             </li>

@@ -74,8 +74,8 @@ function topCategories(model: MapModel, positions: readonly number[], minFractio
 export function describeShardCategories(model: MapModel, shard: number): string {
   const allPositions = Array.from({ length: model.size }, (_, position) => position);
   const shardPositions = allPositions.filter((position) => model.shards?.[position] === shard);
-  const kinds = topCategories(model, shardPositions, 1 / 8);
-  return (kinds.length > 2 ? [...kinds.slice(0, 2), "…"] : kinds).join(", ");
+  const categories = topCategories(model, shardPositions, 1 / 8);
+  return (categories.length > 2 ? [...categories.slice(0, 2), "…"] : categories).join(", ");
 }
 
 export class ShardMapRenderer implements MapRenderer {
@@ -89,14 +89,14 @@ export class ShardMapRenderer implements MapRenderer {
     this.names = {
       islandsOf: (model, points, regionRadius) => this.#regionsOf(model, points, regionRadius),
       sizeOf: (context, region) => {
-        const kinds = this.#kindsBeside(region, context);
+        const categories = this.#kindsBeside(region, context);
         const extraWidth =
-          kinds === ""
+          categories === ""
             ? 0
-            : LABEL_SIZES.gap * context.unit + measureTextWidth(context, kinds, { size: LABEL_SIZES.kinds });
+            : LABEL_SIZES.gap * context.unit + measureTextWidth(context, categories, { size: LABEL_SIZES.kinds });
         return { width: discSize(context) + extraWidth, height: discSize(context) };
       },
-      paint: (context, region, left) => this.#paintName(context, region, left),
+      paint: (context, region, origin) => this.#paintName(context, region, origin),
       isNeeded: true,
       keyOf: () => `${this.#state?.isNear} ${this.#state?.hasKey}`,
     };
@@ -225,8 +225,8 @@ export class ShardMapRenderer implements MapRenderer {
       namedShards.add(shard);
       const name = `${shard} ${index}`;
       const positions = piece.flatMap((pointIndex) => points[pointIndex]?.position ?? []);
-      const kinds = topCategories(model, positions, 1 / 4).slice(0, 2);
-      this.#regionNames.set(name, { shard, kinds: kinds.join(", ") });
+      const categories = topCategories(model, positions, 1 / 4).slice(0, 2);
+      this.#regionNames.set(name, { shard, kinds: categories.join(", ") });
       for (const pointIndex of piece) names[pointIndex] = name;
     }
     return names;
@@ -257,12 +257,12 @@ export class ShardMapRenderer implements MapRenderer {
     canvas.textAlign = "center";
     canvas.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SIZE_RATIO * size);
     canvas.textAlign = "left";
-    const left = { x: x + size + LABEL_SIZES.gap * unit, y: middle.y + 0.36 * LABEL_SIZES.kinds * unit };
+    const origin = { x: x + size + LABEL_SIZES.gap * unit, y: middle.y + 0.36 * LABEL_SIZES.kinds * unit };
     const type = {
       size: LABEL_SIZES.kinds,
       weight: isProbed ? 600 : 450,
       colour: isProbed ? colours.ink : colours.ink3,
     };
-    paintText(context, this.#kindsBeside(region, context), left, type);
+    paintText(context, this.#kindsBeside(region, context), origin, type);
   }
 }

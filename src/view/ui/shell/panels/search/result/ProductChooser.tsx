@@ -15,9 +15,9 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
   const { store } = useServices();
   const dataset = useView(selectDataset);
   const receipts = useView((state) => state.receipts);
-  const open = (item: Item | undefined): void => openResult({ store }, item);
+  const openItem = (item: Item | undefined): void => openResult({ store }, item);
   if (isImportedDataset(dataset)) {
-    const choose = (id: string) => open(findImportedItem(dataset, id, receipts));
+    const choose = (id: string) => openItem(findImportedItem(dataset, id, receipts));
     return <RowFinder data={dataset} label="Find another item" showsFirst={false} onChoose={({ id }) => choose(id)} />;
   }
   return (
@@ -28,7 +28,7 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
         ({ id, payload }) => ({ value: id, label: payload.name }),
       )}
       row
-      onChoose={(id) => open(list.items.find((item) => item.id === id) ?? product)}
+      onChoose={(id) => openItem(list.items.find((item) => item.id === id) ?? product)}
       onOpen={list.refresh}
     />
   );

@@ -29,12 +29,12 @@ const markText: Readonly<Record<RecommendationMark, string>> = {
 
 function describeCardMark({ item, mark, truth }: RecommendationCard): string | undefined {
   if (mark === undefined) return undefined;
-  const [shownValue, now] = [
+  const [shownValue, currentValue] = [
     formatProductSubtitle(item.payload),
     truth === undefined ? undefined : formatProductSubtitle(truth.payload),
   ];
-  const isChanged = mark === "outdated" && now !== undefined && now !== shownValue;
-  return isChanged ? `${markText[mark]}; the latest version says ${now}` : markText[mark];
+  const isChanged = mark === "outdated" && currentValue !== undefined && currentValue !== shownValue;
+  return isChanged ? `${markText[mark]}; the latest version says ${currentValue}` : markText[mark];
 }
 
 function Card({ card }: { readonly card: RecommendationCard }) {
@@ -96,10 +96,10 @@ interface RecommendationsProps extends Pick<PreviewSource, "asked" | "replica"> 
 
 export function Recommendations({ itemId, comparison, asked, replica }: RecommendationsProps): ReactNode {
   const k = useView((state) => state.config?.workload.k ?? 5);
-  const now =
+  const current =
     replica === undefined ? NO_RECOMMENDATIONS : buildRecommendations(comparison, replica.replicaId, itemId, k);
   const mustWait = replica !== undefined && asked !== undefined && asked.waits !== "no";
-  const list = mustWait ? toPendingRecommendations(now) : now;
+  const list = mustWait ? toPendingRecommendations(current) : current;
   const [sentence, reason] =
     replica === undefined || mustWait ? [asked?.reason] : [explainRecommendations(list, replica), asked?.reason];
   const { state, cards } = list;

@@ -37,13 +37,13 @@ export function usePreviewSource(): PreviewSource {
 /** Replaces the own answer of a client's replica with the answer that it would return, which may be a merged one. */
 export function useClientComparison(
   comparison: SearchComparison | undefined,
-  server: ReplicaId | undefined,
+  replicaId: ReplicaId | undefined,
 ): SearchComparison | undefined {
   const { config, replicas, cuts } = useView(useShallow(({ config, replicas, cuts }) => ({ config, replicas, cuts })));
-  if (comparison === undefined || config === undefined || server === undefined) return comparison;
-  const returnedAnswer = getAnswerViaReplica(comparison, { config, replicas, cuts }, server);
+  if (comparison === undefined || config === undefined || replicaId === undefined) return comparison;
+  const returnedAnswer = getAnswerViaReplica(comparison, { config, replicas, cuts }, replicaId);
   const answers = comparison.answers.map((answer) =>
-    answer.replicaId === server && returnedAnswer ? { ...returnedAnswer, replicaId: server } : answer,
+    answer.replicaId === replicaId && returnedAnswer ? { ...returnedAnswer, replicaId } : answer,
   );
   return { ...comparison, answers };
 }
