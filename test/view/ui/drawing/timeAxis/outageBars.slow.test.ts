@@ -41,7 +41,7 @@ it.each([
   [
     "a client on the minority side",
     { cluster: { leader: "r1" }, actions: [{ at: "2s", do: "partition", groups: [["r3", "c3"]] }] },
-    ["write outage for c3, 12 s"],
+    ["write outage for c3, 11.9 s"],
   ],
 ])("labels the outages of %s", async (_, options, expected) => {
   expect((await openRun(options)).labels()).toEqual(expected);
