@@ -274,6 +274,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
     shardSearch: async () => undefined,
     mergedItems: async () => undefined,
     items: async () => this.itemsNow,
+    item: async (id) => this.itemsNow.find((item) => item.id === id),
     indexReport: async () => this.indexReportNow,
     searchPath: async () => this.searchPathNow,
     pairedSearch: async (_, [query = new Float32Array()], k) => ({
