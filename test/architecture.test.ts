@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { createViewStore } from "../src/view/store/viewStore.ts";
 import { VIEW_NAMES } from "../src/view/store/views.ts";
 import {
   asyncViolations,
@@ -13,13 +14,13 @@ import {
   escapeViolations,
   exactnessViolations,
   findImportCycles,
-  type ImportException,
   importViolations,
   kindComparisonViolations,
   type Layer,
   purityViolations,
   quorumArithmeticViolations,
   sizeQueryViolations,
+  stateWriterViolations,
   type Violation,
 } from "./support/sourceRules.ts";
 
@@ -311,7 +312,17 @@ const layers: readonly Layer[] = [
   { path: "view/narration", layers: ["base", protocol, "view/names", "view/store"], packages: [] },
   {
     path: "view/controllers",
-    layers: ["base", protocol, "data", "drill", "view/names", "view/store", "view/layout", "view/narration"],
+    layers: [
+      "base",
+      protocol,
+      "data",
+      "drill",
+      "view/names",
+      "view/store",
+      "view/layout",
+      "view/narration",
+      "view/storage",
+    ],
     packages: [],
   },
   { path: "view/storage", layers: ["base", protocol, "data", "drill"], packages: ["idb"] },
@@ -319,15 +330,6 @@ const layers: readonly Layer[] = [
   ...Object.entries(features).map(([feature, imported]) => uiLayer(inUi(feature), [...shared, ...imported.map(inUi)])),
   // The files directly in shell assemble the page, so they may import all of the view.
   uiLayer(inUi("shell"), ["view"]),
-];
-
-/** Forbidden imports that are tolerated for now, each with its reason. */
-const debts: readonly ImportException[] = [
-  {
-    file: "view/ui/shared/actions/dismissibleLayers.ts",
-    imports: "../../teaching/lessons/sandbox.ts",
-    reason: "one list has all that Escape closes, and closing a trial inside a lesson plays that lesson again",
-  },
 ];
 
 /** Files that may use their own breakpoints, each with its reason. */
@@ -363,7 +365,7 @@ describe("the source", () => {
   });
 
   it("imports only what the table of layers allows", () => {
-    expectNone(sources.flatMap(({ file, text }) => importViolations(file, text, layers, debts)));
+    expectNone(sources.flatMap(({ file, text }) => importViolations(file, text, layers)));
   });
 
   it("has a row for each folder of view/ui, which names only features below it", () => {
@@ -414,6 +416,11 @@ describe("the source", () => {
     expectNone(sources.flatMap(({ file, text }) => kindComparisonViolations(file, text)));
   });
 
+  it("writes the page's state only in view/store", () => {
+    expectNone(sources.flatMap(({ file, text }) => stateWriterViolations(file, text)));
+    expect(createViewStore()).not.toHaveProperty("setState");
+  });
+
   it("overrules the type checker nowhere", () => {
     expectNone(sources.flatMap(({ file, text }) => escapeViolations(file, text)));
   });
@@ -431,17 +438,6 @@ describe("the source", () => {
   it("has a README for each top-level folder, and for each main part of model and view", () => {
     const folders = new Set(sources.flatMap(({ file }) => /^(?:(?:model|view)\/)?\w+\//.exec(file) ?? []));
     expect([...folders].filter((folder) => !existsSync(posix.join(root, "src", folder, "README.md")))).toEqual([]);
-  });
-
-  it("bears only debts that have a reason and are still owed", () => {
-    for (const debt of debts) {
-      expect(debt.reason, `the debt of ${debt.file}`).not.toBe("");
-      const owed = sources
-        .filter(({ file }) => file === debt.file)
-        .flatMap(({ file, text }) => importViolations(file, text, layers, []))
-        .some(({ found }) => found === debt.imports || found === `imports "${debt.imports}"`);
-      expect(owed, `src/${debt.file} no longer imports "${debt.imports}": take it off the list`).toBe(true);
-    }
   });
 });
 
@@ -469,7 +465,7 @@ describe("the lock file", () => {
 });
 
 describe("the table of layers", () => {
-  const imports = (file: string, text: string) => importViolations(file, text, layers, []).map(describeViolation);
+  const imports = (file: string, text: string) => importViolations(file, text, layers).map(describeViolation);
 
   it("allows a layer itself, what stands in its row, and the packages of its row with their parts", () => {
     expect(
@@ -593,12 +589,6 @@ describe("the table of layers", () => {
   it("is not misled by comments and strings", () => {
     const text = `// import "react";\n/* export * from "d3" */\nexport const example = 'import "zustand";';`;
     expect(imports("base/heap.ts", text)).toEqual([]);
-  });
-
-  it("bears a debt for the one import that it names", () => {
-    const debt = { file: "base/heap.ts", imports: "d3", reason: "an example" };
-    const text = `import { ascending } from "d3"; import "react";`;
-    expect(importViolations("base/heap.ts", text, layers, [debt])).toHaveLength(1);
   });
 });
 
@@ -734,6 +724,14 @@ describe("the rule against comparing kinds of cluster", () => {
     expect(
       kindComparisonViolations("view/ui/shell/App.tsx", `const kind = "led"; choose({ mode: "leaderless" });`),
     ).toEqual([]);
+  });
+});
+
+describe("the rule against other writers of the state", () => {
+  it.each(["store.patchState({ view });", "const { patchState } = services.store;"])("sees %s", (text) => {
+    expect(stateWriterViolations("view/ui/shell/App.tsx", text)).toHaveLength(1);
+    expect(stateWriterViolations("view/controllers/storyActions.ts", text)).toHaveLength(1);
+    expect(stateWriterViolations("view/store/applyFrame.ts", text)).toEqual([]);
   });
 });
 

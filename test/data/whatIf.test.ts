@@ -52,9 +52,9 @@ it("computes each result from a separate run", () => {
 });
 
 it("round-trips through a lesson file", () => {
-  const { inputs, chapter, title } = lessonNamed("write-meets-read");
+  const { inputs, lesson, title } = lessonNamed("write-meets-read");
   const again = readScenario(JSON.stringify(lessonToScenario(inputs, { ...lesson, title })));
-  expect(again.ok && again.value.scenes).toEqual(chapter.scenes);
+  expect(again.ok && again.value.scenes).toEqual(lesson.scenes);
 });
 
 it("shows the previous value next to each changed result", () => {

@@ -2,7 +2,7 @@
 // status of 400 or above, or third-party request.
 
 import { type BrowserContext, test as base, expect, type Page } from "@playwright/test";
-import { NOTICE_DURATION_MS } from "../../src/view/store/uiState.ts";
+import { NOTICE_DURATION_MS } from "../../src/view/store/notices/noticeState.ts";
 import { isBlank, openPaused, play, resetToDefaultRun } from "./appDriver.ts";
 
 export { expect };

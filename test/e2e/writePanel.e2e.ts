@@ -22,6 +22,20 @@ async function press(page: Page, ...names: readonly string[]): Promise<void> {
   for (const name of names) await button(page, name).click();
 }
 
+test("turning a phone leaves the Write panel its room, and so does loading a page that remembers both", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 780, height: 390 });
+  await openPaused(page, "./");
+  await press(page, "Timeline", "Write");
+  await page.setViewportSize({ width: 390, height: 780 });
+  for (const name of ["Write price", "Next step"]) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+  await page.reload();
+  await expect(page.locator(".app")).toHaveAttribute("data-panel");
+  await expect(page.locator(".app")).toHaveAttribute("data-timeline", "false");
+  await expect(page.locator("#side")).toBeInViewport({ ratio: 0.9 });
+});
+
 test("a followed write survives a link and a reload, and following leaves the run alone", async ({
   page,
   otherUserPage,

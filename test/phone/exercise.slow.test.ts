@@ -29,7 +29,6 @@ import {
   getSampleSubmissions,
   getSubmissionKey,
   handleExerciseInput,
-  updateExercise,
 } from "../../src/view/ui/teaching/presenter/classExercise.ts";
 import {
   buildPhoneExercise,
@@ -70,7 +69,7 @@ function setUpExercise() {
     votes: {},
     classSession,
   };
-  store.setState({ scenario, lessonProgress: { ...begun, sceneIndex: 1, step: "said" }, lecture });
+  store.patchState({ scenario, lessonProgress: { ...begun, sceneIndex: 1, step: "said" }, lecture });
   const offered = (): OfferedExercise => {
     const sent = lecturerRequestSchema.parse(
       JSON.parse(JSON.stringify({ kind: "turn", turn: buildPhoneExercise(store.getState()) })),
@@ -143,7 +142,7 @@ it("simulates each submission once, keeps a phone's first one, and hides results
 
 it("cannot be revealed before the Reveal button appears", () => {
   const { store, offered } = setUpExercise();
-  store.setState({ isAwaitingView: true });
+  store.patchState({ isAwaitingView: true });
   expect(buildLectureView(store.getState())?.next).toBe("Skip ahead");
   expect([handleExerciseInput(store, "nextScene"), offered().isOpen]).toEqual([false, true]);
 });
@@ -183,7 +182,7 @@ it("compares the actions at equal times, whenever the students took them", () =>
     ]);
     // The early submissions are better on both measures.
     const outcomes = { ...Object.fromEntries(samples), "0 0": [2, 2], "0 1": [2, 2], "1 79": [26, 9] };
-    updateExercise(store, turn().id, () => ({ outcomes }));
+    store.getState().exerciseOutcomesComputed(turn().id, outcomes);
     return summarizeExercise(turn());
   };
   const { title, actions } = summarize([20, 15, 40]);

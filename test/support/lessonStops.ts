@@ -1,4 +1,5 @@
 // Helpers for loading a lesson and stepping through it in an in-process session.
+
 import { onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -9,7 +10,8 @@ import {
   type LessonPhase,
   type LessonProgress,
 } from "../../src/view/store/lessons/lessonProgress.ts";
-import { type LoadedLesson, loadBuiltInLesson } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import type { LoadedLesson } from "../../src/view/store/lessons/lessonState.ts";
+import { loadBuiltInLesson } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { InlineHost } from "./inlineHost.ts";
 import { planInline } from "./inlineServices.ts";
 

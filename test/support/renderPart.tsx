@@ -77,7 +77,7 @@ export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
     </AppContext>,
   );
   if (options.shows !== "plain")
-    act(() => services.store.setState({ showsProtocolMarks: true, isPanelOpen: true, isTimelineOpen: true }));
+    act(() => services.store.patchState({ showsProtocolMarks: true, panelMode: "open", isTimelineOpen: true }));
   await emit();
   return { user, session, store: services.store, services, emit };
 }

@@ -1,5 +1,5 @@
 import { createLessonProgress } from "../../src/view/store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../src/view/store/uiState.ts";
+import type { LoadedScenario } from "../../src/view/store/lessons/lessonState.ts";
 import { lessonNamed } from "./lessonStops.ts";
 
 /** The store's `lesson` while the user experiments with a lesson's run. */

@@ -14,14 +14,6 @@ export interface Layer {
   readonly packages: readonly string[];
 }
 
-/** A forbidden import that is tolerated for now. */
-export interface ImportException {
-  readonly file: string;
-  /** The import specifier, or `import()` if it is not a literal. */
-  readonly imports: string;
-  readonly reason: string;
-}
-
 /** Throughout this module, `file` is relative to src and uses forward slashes. */
 export interface Violation {
   readonly file: string;
@@ -70,12 +62,7 @@ function relativeImports(file: string, text: string): readonly string[] {
 }
 
 /** Reports imports that the layer table forbids. */
-export function importViolations(
-  file: string,
-  text: string,
-  layers: readonly Layer[],
-  debts: readonly ImportException[],
-): Violation[] {
+export function importViolations(file: string, text: string, layers: readonly Layer[]): Violation[] {
   const home = layerOf(file, layers);
   if (home === undefined) {
     return [
@@ -83,10 +70,9 @@ export function importViolations(
     ];
   }
   const source = analyzeSource(file, text);
-  const isExempt = (name: string) => debts.some((debt) => debt.file === file && debt.imports === name);
   const forbidden = source.imports.flatMap(({ name, line }) => {
     const rule = ruleAgainst(name, file, home, layers);
-    return rule === undefined || isExempt(name) ? [] : [{ file, line, found: `imports "${name}"`, rule }];
+    return rule === undefined ? [] : [{ file, line, found: `imports "${name}"`, rule }];
   });
   const unreadable = source.unreadableImports.map(({ name, line }) => ({
     file,
@@ -94,7 +80,7 @@ export function importViolations(
     found: name,
     rule: "the target of an import is a string literal, so that this table can be checked",
   }));
-  return [...forbidden, ...unreadable.filter(({ found }) => !isExempt(found))];
+  return [...forbidden, ...unreadable];
 }
 
 function ruleAgainst(specifier: string, file: string, home: Layer, layers: readonly Layer[]): string | undefined {
@@ -217,6 +203,15 @@ const KIND_COMPARISON = new RegExp(
 export function kindComparisonViolations(file: string, text: string): Violation[] {
   const rule = "ask for what you need: model/protocol/config/clusterTraits.ts or features.ts";
   return [...text.matchAll(KIND_COMPARISON)].map(({ 0: name, index }) =>
+    violation(file, { name, line: text.slice(0, index).split("\n").length }, rule),
+  );
+}
+
+/** The store's type has no `setState`, so the compiler finds that name. `patchState` is the only other way in. */
+export function stateWriterViolations(file: string, text: string): Violation[] {
+  if (file.startsWith("view/store/")) return [];
+  const rule = "only view/store writes the page's state: call a named action";
+  return [...text.matchAll(/\bpatchState\b/g)].map(({ 0: name, index }) =>
     violation(file, { name, line: text.slice(0, index).split("\n").length }, rule),
   );
 }

@@ -51,8 +51,7 @@ export async function dispatchCommand(
   const isForClass = options.resume === "whenPresenting" && isPresenting && hasLessonText(store.getState());
   if (isForClass) clearTemporaryNotice();
   // A follower that is cut off times out before anyone could send a write by hand.
-  const { isPanelOpen, panel } = store.getState();
-  if (command.kind === "cut" && isPanelOpen && panel === "write") await session.pause();
+  if (command.kind === "cut" && store.getState().layout.sidePanel === "write") await session.pause();
   const speed = choosePlaybackRate(services, options);
   // Set the rate first, or the story would briefly offer a button to change it.
   if (speed !== undefined) await session.setPlaybackRate(speed.next);

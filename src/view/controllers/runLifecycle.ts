@@ -14,9 +14,10 @@ import { FIRST_SEED, firstPageRun } from "../../model/protocol/config/defaults.t
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { SLOW_RATE } from "../layout/timeline/playbackSpeeds.ts";
+import type { RunProposal } from "../store/layout/dialogs.ts";
+import type { LoadedScenario } from "../store/lessons/lessonState.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import { configForNewRun } from "../store/membership/membershipView.ts";
-import { withViews } from "../store/openViews.ts";
 import {
   createPatchedRun,
   createRunInputs,
@@ -28,8 +29,8 @@ import {
 } from "../store/runInputs.ts";
 import type { Branch } from "../store/timeline/branch.ts";
 import type { UndoableChange } from "../store/timeline/undoHistory.ts";
+import type { SavedRun } from "../store/timeline/undoState.ts";
 import { withTrafficFor } from "../store/traffic.ts";
-import type { LoadedScenario, RunProposal, SavedRun } from "../store/uiState.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import { preemptRunChange, queueRunChange } from "./runChangeQueue.ts";
 import type { AppServices } from "./services.ts";
@@ -49,18 +50,12 @@ async function openSavedRun({ session, store }: AppServices, run: SavedRun, begi
   const waits = isPuzzleOpen({ scenario: run.scenario });
   if (waits) await session.pause();
   if (!(await session.open(run.inputs, run.at))) return false;
-  // Notices about the former run are no longer valid.
-  store.setState({
-    scenario: run.scenario,
-    isScenarioCardHidden: false,
-    shownViolation: undefined,
-    notice: undefined,
-  });
+  store.getState().runOpened(run.scenario);
   const starts = begins && run.scenario !== undefined;
   await session.setPlaybackRate(starts ? run.scenario.speed : rate);
   if (waits) return true;
-  // A lesson chooses its own view. `showPicture` would judge the view by the former run, until the next frame arrives.
-  if (run.view !== undefined && run.scenario?.lesson === undefined) store.setState(withViews([run.view]));
+  // A lesson chooses its own view. `openView` would judge the view by the former run, until the next frame arrives.
+  if (run.view !== undefined && run.scenario?.lesson === undefined) store.getState().startView(run.view);
   // Resume if the previous run was paused only by a failure or to show a violation, and not by the user.
   await (starts || playing || failure !== undefined || shownViolation?.wasPlaying ? session.play() : session.pause());
   return true;
@@ -236,9 +231,7 @@ export async function leaveLessons(services: AppServices): Promise<void> {
   );
   // If the user cancelled, the lesson is still open.
   if (store.getState().scenario !== own?.scenario) return;
-  if (own?.siblings !== undefined) {
-    store.setState({ branches: own.siblings, currentBranch: own.branch ?? store.getState().currentBranch });
-  }
+  if (own?.siblings !== undefined) store.getState().restoreBranches(own);
   if (!isTried) return;
   await services.session.pause();
   store.getState().openDialog({ kind: "ownLesson" });

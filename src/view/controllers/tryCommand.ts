@@ -67,14 +67,9 @@ async function sendAndRecord(
     const also = await session.command(next.command, next.shard);
     if (!also.taken) return also;
   }
-  const { lanes, currentBranch, recordChange } = store.getState();
+  const { lanes, currentBranch, recordCommand } = store.getState();
   const given = { before, at, end, name: name ?? formatRoutedCommandName(shown, placed, at, lanes), rate };
-  recordChange(given);
-  // A search after this time belongs to the abandoned future.
-  store.setState(({ search }) => ({
-    shownViolation: undefined,
-    search: search.sent !== undefined && search.sent.at > at ? { ...search, sent: undefined } : search,
-  }));
+  recordCommand(given);
   notifyAfterCommand(services, given, currentBranch.name, says);
   return outcome;
 }
@@ -86,7 +81,7 @@ function notifyAfterCommand(
   left: string,
   says: string | undefined,
 ): void {
-  const { notify, scriptNoticeRunId } = store.getState();
+  const { notify, notifyThatScriptContinues } = store.getState();
   // In a puzzle the script cannot be ended and every move changes the run, so neither notification is useful.
   if (isPuzzleOpen(store.getState())) return;
   const goesOn = given.before.commands.some((timed) => timed.script === true && timed.at > given.at);
@@ -102,8 +97,5 @@ function notifyAfterCommand(
     notify(says, "undo");
     return;
   }
-  const runId = frames.latest?.runId;
-  if (!goesOn || runId === scriptNoticeRunId) return;
-  store.setState({ scriptNoticeRunId: runId });
-  notify("Scripted events will continue.", "endScript");
+  if (goesOn) notifyThatScriptContinues(frames.latest?.runId);
 }

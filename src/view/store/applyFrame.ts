@@ -18,6 +18,7 @@ import { findRepeatedElections, getElectionCandidate } from "./events/electionEv
 import { whyViewUnavailable } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, getBranchStart, isBeforeBranch } from "./frameCollector.ts";
 import { selectInspected } from "./inspection/inspectorPanel.ts";
+import { closeWhy } from "./layout/viewActions.ts";
 import { addConflictMarks } from "./leaderless/conflictMarks.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membership/membershipView.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
@@ -33,11 +34,12 @@ import {
   type ReplicaSummary,
   type RunState,
 } from "./runState.ts";
-import { INITIAL_SEARCH } from "./search/searchState.ts";
+import { INITIAL_SEARCH } from "./search/searchPanelState.ts";
+import { EMPTY_QUERY } from "./search/searchState.ts";
 import { getShownShard, isShardOverview, isShardView, type ShardSelection } from "./shards/shardSelection.ts";
 import { aggregateShards } from "./shards/shardTotals.ts";
 import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeline/timeSeries.ts";
-import { EMPTY_QUERY, type UiState } from "./uiState.ts";
+import type { UiState } from "./uiState.ts";
 import type { ViewState, ViewStore } from "./viewStore.ts";
 import type { MainViewName } from "./views.ts";
 import { sumModeCounts } from "./writes/modeResults.ts";
@@ -254,9 +256,9 @@ function closeUnavailableViews(before: ViewState, frame: Frame, shard: number | 
 
 /** A shard stays open for its view, followed item or inspector if the new run has that shard, as after an undo. */
 function findKeptShard(before: ViewState, { sharded }: Frame): number | undefined {
-  const { shard, view, scenario, loadingScenario, isFollowing } = before;
+  const { shard, view, scenario, loadingScenario, layout } = before;
   const isKept =
-    (isShardView(view) || isFollowing || selectInspected(before) !== undefined) &&
+    (isShardView(view) || layout.isFollowing || selectInspected(before) !== undefined) &&
     scenario?.lesson === undefined &&
     loadingScenario === undefined;
   return isKept && shard !== undefined && shard === sharded?.shown ? shard : undefined;
@@ -340,7 +342,9 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const isSearchUndone = batch.cut !== undefined && batch.cut.at < (before.comparison?.at ?? 0);
     const reset = isNewRun ? resetUiForNewRun(before, batch.frame) : {};
     const frameState = extractFrameState({ ...before, ...reset }, batch.frame);
-    store.setState({
+    store.patchState({
+      // A "Why?" explanation refers to an event of the run in which it was opened.
+      ...(batch.frame.preview !== before.preview && before.why !== undefined && closeWhy(before)),
       ...(isSearchUndone ? { comparison: undefined } : {}),
       ...reset,
       ...frameState,

@@ -5,7 +5,7 @@ import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/com
 import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import type { ReplicaPair } from "../../model/protocol/search/searchComparison.ts";
 import { openShardFor, type ShardOpening, type ShardSelection } from "./shards/shardSelection.ts";
-import { getViewName, type MainViewName, VIEWS, type ViewName } from "./views.ts";
+import { getViewName, isPageView, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
 /** The selected event or message in the space-time diagram. */
 export type DiagramSelection = Extract<WhyQuestion, { readonly kind: "event" | "message" }>;
@@ -72,6 +72,12 @@ export function withViews(pictures: readonly MainViewName[], before?: ViewsAndSh
     mapMark: kept("map")?.mapMark,
     compareChoices: kept("compare")?.compareChoices,
   };
+}
+
+/** Closes the view that is shown, and Compare and the drill below it, so that a view of the open run appears. */
+export function withRunUncovered(before: ViewsAndShard): ReturnType<typeof withViews> {
+  const views = before.coveredViews.filter((view) => !isPageView(view));
+  return withViews(views, before);
 }
 
 /** A view that is already open moves to the top. Showing the stage closes every view. */

@@ -45,7 +45,7 @@ const services = {
   readFileInWorker,
   embeddingService,
 };
-services.store.setState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
-if (query.get("show") === "all") services.store.setState({ showsProtocolMarks: true, isTimelineOpen: true });
+services.store.patchState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
+if (query.get("show") === "all") services.store.patchState({ showsProtocolMarks: true, isTimelineOpen: true });
 startFrameLoop(services);
 createRoot(present(document.getElementById("root"), "the root element")).render(<App services={services} />);

@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { lessonNames } from "../../../src/data/lessons/catalog.ts";
 import { showDrill } from "../../../src/view/controllers/drillNavigation.ts";
+import { playLesson } from "../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { startLesson } from "../../../src/view/controllers/runLifecycle.ts";
 import { getStopTime, selectLessonProgress } from "../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import { playLesson } from "../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { aDrillResult } from "../../support/drillResults.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 

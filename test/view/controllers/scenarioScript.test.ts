@@ -47,7 +47,7 @@ describe("a scenario's script", () => {
 
   it("is restored in full on restart, even for a run opened from a link", async () => {
     const page = await aLesson();
-    page.store.setState({ scenario: undefined });
+    page.store.patchState({ scenario: undefined });
     await tryCommand(page, quorum);
     await restartRun(page);
     expect((await page.session.inputs()).inputs.commands).toEqual(page.script);

@@ -34,11 +34,11 @@ async function press(page: HeadlessPage, { step }: Story): Promise<void> {
   await performStoryAction(page, step.action);
   await session.pause();
   // In the app, the conflict rule view records that it was seen.
-  if (step.action.kind === "compareRules") store.setState({ seenConflictAt: store.getState().conflict?.at });
+  if (step.action.kind === "compareRules") store.patchState({ seenConflictAt: store.getState().conflict?.at });
   if (step.action.kind !== "search") return;
   const { query } = store.getState();
   if (query.vector === undefined) throw new Error("nothing was asked");
-  store.setState({ comparison: await session.ask("search", query.vector, 5) });
+  store.patchState({ comparison: await session.ask("search", query.vector, 5) });
 }
 
 /** Who is elected depends on when a button is pressed. */

@@ -12,7 +12,6 @@ import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts
 import { startRushHour } from "../../../src/view/controllers/overload/rushHour.ts";
 import { openPreparedRun } from "../../../src/view/controllers/preparedRun.ts";
 import { setReplicationMode } from "../../../src/view/controllers/replication/replicationMode.ts";
-import { setQuery } from "../../../src/view/controllers/search/search.ts";
 import { createVectorQuery } from "../../../src/view/controllers/search/searchQueries.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { currentLeader } from "../../../src/view/store/clusterSelectors.ts";
@@ -58,8 +57,8 @@ async function searchForNewest({ store, session }: HeadlessPage): Promise<void> 
     payload,
     embedding: { values },
   } = present(puts.at(-1), "a write");
-  setQuery({ store }, createVectorQuery({ id, payload, values }));
-  store.setState({ comparison: await session.ask("search", values, 5) });
+  store.getState().chooseQuery(createVectorQuery({ id, payload, values }));
+  store.patchState({ comparison: await session.ask("search", values, 5) });
 }
 
 describe("the headline", () => {

@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { clientId, replicaId, term } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
-import { setQuery } from "../../../src/view/controllers/search/search.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../src/view/store/frameCollector.ts";
 import { MAX_RECENT_EVENTS } from "../../../src/view/store/runState.ts";
@@ -114,20 +113,19 @@ describe("applying frames", () => {
     const { store, fold } = aFold();
     const shards = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
     fold(healthyTrio);
-    store.setState({ search: { page: "results" as const, clientId: clientId(1) } });
+    store.patchState({ search: { page: "results" as const, clientId: clientId(1) } });
     expect(fold({ ...healthyTrio, runId: 2 }).search.clientId).toBeDefined();
     expect(fold({ ...shards, runId: 3 }).search.clientId).toBeUndefined();
-    store.setState({ search: { page: "results" as const, clientId: clientId(1) } });
+    store.patchState({ search: { page: "results" as const, clientId: clientId(1) } });
     expect(fold({ ...shards, runId: 4 }).search.clientId).toBeDefined();
   });
 
   it("keeps the search query across runs unless the data set changes", () => {
     const { store, fold } = aFold();
     fold(healthyTrio);
-    setQuery(
-      { store },
-      { text: "shoe", label: "shoe", itemId: undefined, vector: new Float32Array(2), problem: undefined },
-    );
+    store
+      .getState()
+      .chooseQuery({ text: "shoe", label: "shoe", itemId: undefined, vector: new Float32Array(2), problem: undefined });
     expect(fold({ ...healthyTrio, runId: 2 }).query.text).toBe("shoe");
     const { config } = healthyTrio;
     const colours = { ...config, workload: { ...config.workload, dataset: "colours" as const } };

@@ -25,7 +25,7 @@ export async function chooseDefaultItem(services: AppServices): Promise<void> {
   const id =
     chosenItem ?? receipts.at(-1)?.operation.id ?? (await notifyOnError(services, () => findProminentItem(services)));
   const now = store.getState();
-  if (now.chosenItem === undefined && now.shard === shard && now.runId === runId) store.setState({ chosenItem: id });
+  if (now.chosenItem === undefined && now.shard === shard && now.runId === runId) store.getState().chooseItem(id);
 }
 
 /** Pauses the run at the moment when the request leaves its client. Returns true if the request was accepted. */
@@ -44,7 +44,7 @@ export async function sendItemRequest(
     if (outcome !== undefined) onProblem(outcome.problem);
     return false;
   }
-  if (command.kind === "write") services.store.setState({ chosenItem: command.draft.id });
+  if (command.kind === "write") services.store.getState().chooseItem(command.draft.id);
   await takeStep(services, "next", "item");
   return true;
 }

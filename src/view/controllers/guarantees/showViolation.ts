@@ -21,7 +21,7 @@ export async function showViolation(services: AppServices, verdict: Verdict): Pr
     const from = shownViolation?.from ?? frames.latest?.virtualNow ?? virtualNow;
     store.getState().clearTemporaryNotice();
     if (await session.seek({ shard: verdict.shard ?? getShownShard(store.getState()), at, sequence })) {
-      store.setState({ shownViolation: { verdict: verdict.name, at, message: verdict.message, from, wasPlaying } });
+      store.getState().showViolation({ verdict: verdict.name, at, message: verdict.message, from, wasPlaying });
     } else if (wasPlaying && shownViolation === undefined) {
       await session.play();
     }
@@ -35,7 +35,7 @@ export async function returnToLive({ session, store }: AppServices): Promise<voi
   await notifyOnError({ store }, async () => {
     store.getState().clearTemporaryNotice();
     if (!(await session.seek(shownViolation.from))) return;
-    store.setState({ shownViolation: undefined });
+    store.getState().leaveViolation();
     if (shownViolation.wasPlaying) await session.play();
   });
 }

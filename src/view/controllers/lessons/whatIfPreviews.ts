@@ -7,23 +7,17 @@ import { earlier, type Micros } from "../../../base/units.ts";
 import { initialCombination, listCombinations } from "../../../data/scenarios/lessons/whatIfCombinations.ts";
 import { measuringScenes } from "../../../data/scenarios/lessons/whatIfRuns.ts";
 import type { ChronicleSpan } from "../../../model/protocol/events/chronicle.ts";
-import { isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { MAX_SEQUENCE_EVENTS } from "../../layout/events/messageSequence.ts";
-import { selectScenePair } from "../../store/lessons/lessonProgress.ts";
 import {
   getSelectedOutcome,
   previewKey,
-  selectActiveWhatIf,
   type WhatIfChoice,
   type WhatIfState,
 } from "../../store/lessons/whatIfState.ts";
-import type { ViewState } from "../../store/viewStore.ts";
-import { isStandaloneView } from "../../store/views.ts";
 import { notifyOnError } from "../notifyOnError.ts";
 import type { AppServices } from "../services.ts";
-import { resetWhatIfValues, updateWhatIf } from "./closePreview.ts";
 
 /** A what-if question about the open run, and how to compute its answers. */
 export interface WhatIfOffer {
@@ -79,8 +73,7 @@ async function computeRuns(
       const span = offer.question.picture === "messages" ? spanFor(inputs, offer.from, at) : undefined;
       await session.preparePreview(key, inputs, at, span);
       if (abortSignal.aborted) return;
-      const outcome = { at, values, span };
-      updateWhatIf(services, (whatIf) => ({ ...whatIf, outcomes: { ...whatIf.outcomes, [key]: outcome } }));
+      store.getState().whatIfComputed(key, { at, values, span });
     }
   };
   try {
@@ -88,19 +81,9 @@ async function computeRuns(
   } catch (error) {
     if (abortSignal.aborted) return;
     // Remove the controls, because their results will never arrive.
-    store.setState({ whatIf: undefined });
+    store.getState().withdrawWhatIf(id);
     throw error;
   }
-}
-
-/** True while a dialog or view is open that can show only the real run, not a preview. */
-function blocksPreview(state: ViewState): boolean {
-  const { dialog, view, sharded } = state;
-  const comparesReplicas = view === "map" && selectScenePair(state) !== undefined;
-  return (
-    (dialog !== undefined && dialog.kind !== "writes") ||
-    (isStandaloneView(view) && !isDiagramName(view) && !comparesReplicas && sharded === undefined)
-  );
 }
 
 /** Enables the what-if controls of `offer`. Returns a function that removes them. */
@@ -116,7 +99,7 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
     const { signal } = computing;
     offers += 1;
     id = offers;
-    store.setState({ whatIf: { ...whatIf, id, outcomes: {} } });
+    store.getState().offerWhatIf({ ...whatIf, id, outcomes: {} });
     void notifyOnError(services, () => computeRuns(services, offer, id, signal));
   };
   begin({ question, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
@@ -130,27 +113,19 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
   };
   const stop = store.subscribe((_, before) => {
     // An earlier listener may have changed the state again.
-    const state = store.getState();
-    const { whatIf, preview, why } = state;
+    const { whatIf, preview, resetWhatIf } = store.getState();
     // The session closed the preview because the user seeked in or changed the real run.
     if (preview === undefined && before.preview !== undefined && shown !== undefined) {
       shown = undefined;
-      return resetWhatIfValues(services);
+      return resetWhatIf();
     }
-    if (selectActiveWhatIf(state) !== undefined && blocksPreview(state)) {
-      return blocksPreview(before) && state.dialog === undefined
-        ? state.openView("stage")
-        : resetWhatIfValues(services);
-    }
-    // A "Why?" explanation refers to an event of the run in which it was opened.
-    if (preview !== before.preview && why !== undefined) state.askWhy(undefined);
     const isComputed = getSelectedOutcome(whatIf) !== undefined;
     const wanted = whatIf?.before && (isComputed ? previewKey(whatIf, whatIf.chosen) : shown);
     if (wanted !== shown) void notifyOnError(services, () => show(wanted));
   });
   return () => {
     computing?.abort();
-    if (store.getState().whatIf?.id === id) store.setState({ whatIf: undefined });
+    store.getState().withdrawWhatIf(id);
     stop();
   };
 }

@@ -29,7 +29,8 @@ import {
   listReplicaIds,
   replicaLimitError,
 } from "../../store/membership/membershipView.ts";
-import type { ReplicaSummary, ViewState } from "../../store/viewStore.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import { dispatchCommand } from "../dispatchCommand.ts";
 import { notifyOnError } from "../notifyOnError.ts";
 import type { AppServices } from "../services.ts";

@@ -103,7 +103,7 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       says: (kept) =>
         `Your later actions, such as healing, are not repeated. The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
       afterwards: async () => {
-        services.store.setState(({ currentBranch }) => ({ currentBranch: { ...currentBranch, modeSwitch } }));
+        services.store.getState().recordModeSwitch(modeSwitch);
         await playInRealTime(services);
       },
     };

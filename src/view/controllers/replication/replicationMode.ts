@@ -54,7 +54,7 @@ function readModeResults(frame: Frame | undefined): readonly ModeResult[] {
 function recordModeSwitch({ store, frames }: AppServices, change: ModeSwitch): void {
   const { currentBranch } = store.getState();
   if (!change.earlier.some(hasHarmedWrites)) return;
-  store.setState({ currentBranch: { ...currentBranch, modeSwitch: change } });
+  store.getState().recordModeSwitch(change);
   let isDone = false;
   const unsubscribe = frames.subscribe((frame) => {
     const isOpen = store.getState().currentBranch.id === currentBranch.id;
@@ -63,6 +63,6 @@ function recordModeSwitch({ store, frames }: AppServices, change: ModeSwitch): v
     // The first call comes before `subscribe` has returned.
     queueMicrotask(() => unsubscribe());
     const modeSwitch = { ...change, replayed: readModeResults(frame).at(-1) };
-    if (isOpen && frame.virtualNow >= change.at) store.setState({ currentBranch: { ...currentBranch, modeSwitch } });
+    if (isOpen && frame.virtualNow >= change.at) store.getState().recordModeSwitch(modeSwitch);
   });
 }

@@ -6,7 +6,6 @@ import { seconds } from "../../../base/units.ts";
 import { getLoadedDataset, isDatasetInMemory } from "../../../data/datasets/loadedDatasets.ts";
 import { searchTextField } from "../../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../../model/protocol/dataset.ts";
-import type { Item } from "../../../model/protocol/item.ts";
 import type { UserSearch } from "../../../model/protocol/requests/receipt.ts";
 import { findBackloggedWrite, isSlow } from "../../narration/replication/backlogStories.ts";
 import { selectStory } from "../../narration/selectStory.ts";
@@ -16,8 +15,8 @@ import { isLessonOpen } from "../../store/lessons/lessonProgress.ts";
 import { searchCommandToQuery } from "../../store/lessons/lessonSearches.ts";
 import { predictRead } from "../../store/search/readPrediction.ts";
 import { areResultsWithheld, isSearchOpen, selectSearchingClient } from "../../store/search/searchPanel.ts";
-import { INITIAL_SEARCH, type SearchState } from "../../store/search/searchState.ts";
-import type { SearchQuery } from "../../store/uiState.ts";
+import type { SearchPanelState } from "../../store/search/searchPanelState.ts";
+import type { SearchQuery } from "../../store/search/searchState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { notifyOnError } from "../notifyOnError.ts";
 import type { AppServices } from "../services.ts";
@@ -56,49 +55,6 @@ function findStalestClient({ clients, replicas }: ViewState): ClientId | undefin
   return first?.clientId;
 }
 
-/** Choosing a client or a replica returns to the preview. A lesson's product belongs to the lesson's client. */
-export function updateSearch({ store }: Services, changes: Partial<SearchState>): void {
-  const { search, view, mapReplica } = store.getState();
-  const { clientId = search.clientId } = changes;
-  const sent = "clientId" in changes || "replicaId" in changes ? undefined : search.sent;
-  const sought = clientId === search.clientId ? search.sought : undefined;
-  store.setState({
-    search: { ...search, sent, sought, ...changes },
-    mapReplica: view === "map" ? (changes.replicaId ?? mapReplica) : mapReplica,
-  });
-}
-
-/** Opens the panel, by default on its results, and leaves the focus where it is. */
-export function showSearch(services: Services, changes: Partial<SearchState> = {}): void {
-  updateSearch(services, { page: "results", ...changes });
-  services.store.getState().openPanel("search");
-}
-
-/** Only an item from the list of results belongs to the sent search. */
-export function openResult(services: Services, item: Item | undefined): void {
-  const { page, sent } = services.store.getState().search;
-  showSearch(services, { page: "item", item, sent: page === "results" ? sent : undefined });
-}
-
-/** Closes the side panel, and forgets whose search it showed. */
-export function resetSearch({ store }: Services): void {
-  store.setState({ isPanelOpen: false, search: INITIAL_SEARCH });
-}
-
-/** A sent search and a result's page belong to the previous query, so both close. */
-export function setQuery({ store }: Services, query: SearchQuery): void {
-  store.setState(({ comparison, search }) => ({
-    query,
-    comparison: query.vector === undefined ? undefined : comparison,
-    search: {
-      ...search,
-      pendingText: query.isExample ? search.pendingText : undefined,
-      sent: undefined,
-      page: search.page === "item" ? "results" : search.page,
-    },
-  }));
-}
-
 /** Embedding can take seconds. The result is dropped if the user has moved on to another query or dataset. */
 export async function setTextQuery(
   services: Pick<AppServices, "store" | "embeddingService">,
@@ -108,12 +64,12 @@ export async function setTextQuery(
   const workload = store.getState().config?.workload;
   if (workload === undefined) return;
   const { dataset } = workload;
-  updateSearch(services, { pendingText: text });
+  store.getState().awaitEmbedding(text);
   const finish = (query: SearchQuery): void => {
     const state = store.getState();
     if (state.search.pendingText !== text) return;
-    if (deepEqual(selectDataset(state), dataset)) setQuery(services, query);
-    else updateSearch(services, { pendingText: undefined });
+    if (deepEqual(selectDataset(state), dataset)) state.chooseQuery(query);
+    else state.awaitEmbedding(undefined);
   };
   if (!isImportedDataset(dataset) || text.trim() === "") await embedTextQuery(workload, text, finish);
   else finish(toTextQuery(text, await embedImportedText(services, dataset, text)));
@@ -130,7 +86,8 @@ export async function setDefaultQuery(services: Services): Promise<void> {
   // The map would draw the results, which may answer a lesson's question.
   if (areResultsWithheld(store.getState())) return;
   const { dataset } = config.workload;
-  const setExample = (example: SearchQuery): void => setQuery(services, { ...example, isExample: true });
+  const setExample = (example: SearchQuery): void =>
+    services.store.getState().chooseQuery({ ...example, isExample: true });
   if (isImportedDataset(dataset)) {
     const [first] = isDatasetInMemory(dataset) ? getLoadedDataset(dataset).items : [];
     const draft = first?.drafts[0];
@@ -145,7 +102,7 @@ export async function setDefaultQuery(services: Services): Promise<void> {
 
 /** Previews the answer that the client would get. */
 export async function previewClient(services: Services, clientId: ClientId): Promise<void> {
-  showSearch(services, { clientId, replicaId: undefined });
+  services.store.getState().showSearch({ clientId, replicaId: undefined });
   await setDefaultQuery(services);
 }
 
@@ -161,16 +118,16 @@ export function previewReplica(services: AppServices, replicaId: ReplicaId): voi
   const { latest } = services.frames;
   const isAnswering = beside && latest && predictRead(latest, beside.clientId).replicaId === replicaId;
   const isOwn = isAnswering && state.config?.cluster.readPolicy === "any" && !isAvoided && state.sharded === undefined;
-  showSearch(services, { clientId, replicaId: isOwn ? undefined : replicaId });
+  state.showSearch({ clientId, replicaId: isOwn ? undefined : replicaId });
 }
 
 /** A closed panel opens on the client that is most likely to see a failure, unless a lesson has chosen one. */
-export async function openSearch(services: Services, page: SearchState["page"] = "results"): Promise<void> {
+export async function openSearch(services: Services, page: SearchPanelState["page"] = "results"): Promise<void> {
   const state = services.store.getState();
   if (!isSearchOpen(state) && state.search.lesson === undefined)
-    updateSearch(services, { clientId: findStoryClient(state) ?? findStalestClient(state), replicaId: undefined });
-  showSearch(services, { page });
-  if (page === "results") services.store.setState({ searchFocusRequests: state.searchFocusRequests + 1 });
+    state.chooseSearchSource({ clientId: findStoryClient(state) ?? findStalestClient(state), replicaId: undefined });
+  state.showSearch({ page });
+  if (page === "results") state.focusSearchField();
   await setDefaultQuery(services);
 }
 
@@ -180,7 +137,7 @@ export function setQueryToWrite(services: Services, sequence: number): void {
   const saved = feed.find((event) => event.sequence === sequence)?.fact;
   if (saved?.kind !== "writeAcknowledged" || saved.operation.kind !== "put") return;
   const { id, payload, embedding } = saved.operation;
-  setQuery(services, createVectorQuery({ id, payload, values: embedding.values }));
+  services.store.getState().chooseQuery(createVectorQuery({ id, payload, values: embedding.values }));
 }
 
 /** Opens a replica's results. Unless the user has typed a query, a slow replica is asked for a write in its backlog. */
@@ -213,8 +170,7 @@ export async function sendSearch(services: AppServices): Promise<void> {
     if (!outcome.taken) return notify(outcome.problem.message);
     // One shard has only a part of the answer.
     state.showShard(undefined);
-    const sent = { clientId: client, at: outcome.at, label };
-    updateSearch(services, { page: "results", clientId: client, replicaId: undefined, sent });
+    state.searchSent({ clientId: client, at: outcome.at, label });
     if (state.sharded !== undefined && !playing) await session.play();
   });
 }
@@ -234,6 +190,8 @@ export async function showSentSearch(services: AppServices, search: UserSearch):
   // The command does not name the item of a search for similar items.
   const isVisible = visible.vector?.every((value, index) => value === command.values[index]);
   const query = isVisible ? visible : searchCommandToQuery(command);
-  setQuery(services, query);
-  showSearch(services, { clientId, replicaId: undefined, sent: { clientId, at, requestId, label: query.label } });
+  services.store.getState().chooseQuery(query);
+  services.store
+    .getState()
+    .showSearch({ clientId, replicaId: undefined, sent: { clientId, at, requestId, label: query.label } });
 }

@@ -15,7 +15,7 @@ import {
   isImportedDataset,
 } from "../../../model/protocol/dataset.ts";
 import type { Item } from "../../../model/protocol/item.ts";
-import { EMPTY_QUERY, type SearchQuery } from "../../store/uiState.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../store/search/searchState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../services.ts";
 

@@ -53,10 +53,7 @@ async function replayConverted(
       isReplay: true,
       says: (kept) => `${name}: ${story}${dropped} The earlier run is kept as “${kept}”.`,
       // The earlier modes' results describe another cluster.
-      afterwards: async () =>
-        services.store.setState(({ currentBranch }) => ({
-          currentBranch: { ...currentBranch, modeSwitch: undefined },
-        })),
+      afterwards: async () => services.store.getState().recordModeSwitch(undefined),
     };
   });
 }

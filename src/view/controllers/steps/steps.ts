@@ -39,7 +39,7 @@ export async function takeStep(
   if (scope === undefined || waitingSteps >= MAX_WAITING_STEPS) return;
   const held = direction === "next" ? getLessonPauseReason(store.getState()) : undefined;
   if (held !== undefined) return store.getState().notify(held);
-  store.setState({ shownViolation: undefined });
+  store.getState().leaveViolation();
   const known = interruptions;
   const step = async (): Promise<void> => {
     waitingSteps -= 1;

@@ -62,9 +62,7 @@ export function getPlayhead({ frames, store }: AppServices): { readonly now: Mic
 export async function seekTo(services: AppServices, to: SeekDestination): Promise<void> {
   const { store, session, frames } = services;
   const { now, end } = getPlayhead(services);
-  if (now >= end) store.setState({ wasPlayingBeforeRewind: frames.latest?.playing ?? store.getState().playing });
-  store.setState({ shownViolation: undefined });
-  store.getState().clearTemporaryNotice();
+  store.getState().seekStarted(now >= end ? (frames.latest ?? store.getState()).playing : undefined);
   const seeker = seekers.get(session) ?? new SeekCoalescer(session);
   seekers.set(session, seeker);
   await notifyOnError(services, () => seeker.to(to));
@@ -99,7 +97,8 @@ export async function skipCountdown(services: AppServices, countdown: Wait | und
 
 /** Moves the playhead back by exactly one event, and pauses the run. */
 export async function stepBack({ session, store }: AppServices): Promise<void> {
-  store.setState({ shownViolation: undefined, notice: undefined });
+  store.getState().leaveViolation();
+  store.getState().dismissNotice();
   await session.stepBack();
 }
 
@@ -149,7 +148,7 @@ export async function runToNextEvent(services: AppServices, what: SeekableEvent)
   if (held !== undefined) return state.notify(held);
   const horizon = isPresenting && travelled.scriptEnd === undefined ? MAX_CLASS_LOOKAHEAD : MAX_LOOKAHEAD;
   const until = after(getPlayhead(services).now, horizon);
-  store.setState({ notice: undefined });
+  state.dismissNotice();
   const found: SeekResult | undefined = await notifyOnError(services, () => session.seekNext(what, until));
   if (found !== "nothing") return;
   store.getState().notify(`${SEEK_TARGET_LABELS[what].none} up to ${formatClock(until)}.`);

@@ -1,10 +1,11 @@
 /** Chooses the vectors that explain a result's rank, and says what they show. */
+
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Item, ItemPayload } from "../../../model/protocol/item.ts";
 import type { ResultVectors, ScoredVector, VectorStatus } from "../../../model/protocol/search/resultVectors.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { formatCount } from "../../store/format.ts";
-import type { ResultStory } from "../../store/search/searchState.ts";
+import type { ResultStory } from "../../store/search/searchPanelState.ts";
 import { formatSimilarity } from "./similarityText.ts";
 
 /** A result's place in the list behind its page. */

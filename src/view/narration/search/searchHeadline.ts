@@ -1,5 +1,5 @@
 /** Decides whether the search panel's preview or the cluster has the more important news. */
-import type { ResultStory } from "../../store/search/searchState.ts";
+import type { ResultStory } from "../../store/search/searchPanelState.ts";
 import { selectStory } from "../selectStory.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { findRecentLoss } from "../storyHistory.ts";

@@ -1,4 +1,5 @@
 /** Predicts which replicas would move if a machine joined or left a sharded cluster. It does not change the run. */
+
 import { MAX_REPLICAS, replicaId, slotOf } from "../../../base/ids.ts";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
@@ -19,7 +20,7 @@ import {
   sideToJoin,
   withMachine,
 } from "../../../model/protocol/shards/shards.ts";
-import type { HypotheticalChange } from "../../store/uiState.ts";
+import type { HypotheticalChange } from "../../store/selection/selectionState.ts";
 
 /** A new replica on machine `to` that would replace a missing replica on machine `from`. */
 export type ReplacementReplica = Pick<ReplicaMove, "shard" | "from" | "to">;

@@ -8,6 +8,7 @@ import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import type { MachineId } from "../../../model/protocol/shards/shards.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
 import { filterVoters } from "../../store/membership/membershipView.ts";
+import type { HypotheticalChange } from "../../store/selection/selectionState.ts";
 import { supposeShardedController } from "../../store/shards/shardedController.ts";
 import {
   findPartitionSides,
@@ -17,7 +18,6 @@ import {
   type MachineSummary,
   summarizeMachines,
 } from "../../store/shards/shardedSelectors.ts";
-import type { HypotheticalChange } from "../../store/uiState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import {
   assessClusterHealth,

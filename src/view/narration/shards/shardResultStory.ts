@@ -1,6 +1,7 @@
 /** The headline above a result's page in a sharded cluster. */
+
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
-import type { ResultStory } from "../../store/search/searchState.ts";
+import type { ResultStory } from "../../store/search/searchPanelState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { Story } from "../storyTypes.ts";
 import { selectShardedStory } from "./shardedStories.ts";

@@ -7,7 +7,7 @@ import type { ViewState } from "../viewStore.ts";
 /** The item that frames should describe. In a lesson the scene decides, because labels could give away an answer. */
 export function selectFollowedId(state: ViewState): string | undefined {
   const progress = selectLessonProgress(state);
-  if (progress === undefined && state.isFollowing) return state.chosenItem;
+  if (progress === undefined && state.layout.isFollowing) return state.chosenItem;
   // A sandbox keeps the labels of the scene that it was opened from.
   const shown = isExploringLesson(state) ? state.scenario?.suspendedLesson?.progress : progress;
   const scene = shown?.lesson.scenes[shown.sceneIndex];

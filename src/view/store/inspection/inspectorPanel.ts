@@ -1,11 +1,11 @@
-/** Like the partition form, the inspector borrows the side panel, and gives it back when it closes. */
+/** What the inspector shows. */
 import type { MessageFrame } from "../../../model/protocol/frame.ts";
 import type { InspectionTarget } from "../../../model/protocol/inspection/inspection.ts";
 import type { UiState } from "../uiState.ts";
 
 /** Undefined while the inspector is closed. */
-export function selectInspected({ panel, isPanelOpen, inspected }: UiState): InspectionTarget | undefined {
-  return isPanelOpen && panel === "inspector" ? inspected : undefined;
+export function selectInspected({ panelCover }: UiState): InspectionTarget | undefined {
+  return panelCover?.kind === "inspector" ? panelCover.target : undefined;
 }
 
 export function identifyMessage(

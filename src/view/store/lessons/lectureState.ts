@@ -101,6 +101,8 @@ export interface ExerciseResponses {
   readonly isRevealed: boolean;
 }
 
+export const NO_RESPONSES: ExerciseResponses = { presses: {}, outcomes: {}, isRevealed: false };
+
 /** The state of a lecture, which lasts as long as its page is open. */
 export interface Lecture {
   readonly id: LectureId;

@@ -47,32 +47,32 @@ export interface LessonProgress {
   readonly isChanged: boolean;
 }
 
-interface LessonState {
+interface OpenLesson {
   readonly scenario: { readonly lesson?: GuidedLesson | undefined } | undefined;
   readonly lessonProgress: LessonProgress | undefined;
 }
 
 /** Returns the progress of the open lesson, if there is one. */
-export function selectLessonProgress({ scenario, lessonProgress }: LessonState): LessonProgress | undefined {
+export function selectLessonProgress({ scenario, lessonProgress }: OpenLesson): LessonProgress | undefined {
   return lessonProgress !== undefined && lessonProgress.lesson === scenario?.lesson ? lessonProgress : undefined;
 }
 
 /** True if the current scene of the open or interrupted lesson uses the embedding map. */
 export function isSceneOnMap(
-  state: LessonState & { readonly scenario: { readonly suspendedLesson?: InterruptedLesson | undefined } | undefined },
+  state: OpenLesson & { readonly scenario: { readonly suspendedLesson?: InterruptedLesson | undefined } | undefined },
 ): boolean {
   const progress = selectLessonProgress(state) ?? state.scenario?.suspendedLesson?.progress;
   return progress?.lesson.scenes[progress.sceneIndex]?.picture === "map";
 }
 
 /** The two replicas whose searches the current scene of the open lesson compares, if any. */
-export function selectScenePair(state: LessonState): Scene["compare"] {
+export function selectScenePair(state: OpenLesson): Scene["compare"] {
   const progress = selectLessonProgress(state);
   return progress && getCurrentScene(progress)?.compare;
 }
 
 /** The diagram that replaces the stage in the current scene of the open lesson, if any. */
-export function selectSceneDiagram(state: LessonState): DiagramName | undefined {
+export function selectSceneDiagram(state: OpenLesson): DiagramName | undefined {
   const progress = selectLessonProgress(state);
   const picture = progress && getCurrentScene(progress)?.picture;
   return isDiagramName(picture) ? picture : undefined;
@@ -93,19 +93,19 @@ export function isExploringLesson({
 }
 
 /** True while the lesson panel is shown, including when the user has suspended the lesson to experiment. */
-export function isLessonOpen(state: LessonState & Parameters<typeof isExploringLesson>[0]): boolean {
+export function isLessonOpen(state: OpenLesson & Parameters<typeof isExploringLesson>[0]): boolean {
   return selectLessonProgress(state) !== undefined || isExploringLesson(state);
 }
 
 /** Explains why the lesson has paused the run and how to continue. Undefined if it has not. */
-export function getLessonPauseReason(state: LessonState): string | undefined {
+export function getLessonPauseReason(state: OpenLesson): string | undefined {
   const step = selectLessonProgress(state)?.step;
   if (step === "asking") return "The lesson is waiting for your answer. Answer, or just watch.";
   return step === "said" || step === "answered" ? "The lesson is paused here. Press Next or Enter." : undefined;
 }
 
 /** True while a question of the lesson is still to be answered, here or in a later scene. */
-export function hasOpenQuestion(state: LessonState): boolean {
+export function hasOpenQuestion(state: OpenLesson): boolean {
   const progress = selectLessonProgress(state);
   if (progress === undefined || progress.step === "over") return false;
   const isAnswered = (at: number) =>
@@ -114,19 +114,19 @@ export function hasOpenQuestion(state: LessonState): boolean {
 }
 
 /** The reason why runs cannot be compared now: that would give away an answer. Undefined when it is allowed. */
-export function getCompareBlockedReason(state: LessonState): string | undefined {
+export function getCompareBlockedReason(state: OpenLesson): string | undefined {
   return hasOpenQuestion(state)
     ? "That would give away an answer. You can do it after the lesson's last question."
     : undefined;
 }
 
 /** True while a question of the lesson is open, so that nothing on the page may give away the answer. */
-export function isAwaitingGuess(state: LessonState): boolean {
+export function isAwaitingGuess(state: OpenLesson): boolean {
   return selectLessonProgress(state)?.step === "asking";
 }
 
 /** True if the user answers the current question by clicking a replica. */
-export function asksForReplica(state: LessonState): boolean {
+export function asksForReplica(state: OpenLesson): boolean {
   const progress = selectLessonProgress(state);
   return progress?.step === "asking" && getSceneQuestion(progress)?.kind === "pick";
 }
@@ -152,7 +152,7 @@ export function getCurrentScene({ lesson, sceneIndex }: LessonProgress): Scene |
 }
 
 /** The item that the map points at, until a question of the scene is answered. */
-export function selectSceneItem(state: LessonState): string | undefined {
+export function selectSceneItem(state: OpenLesson): string | undefined {
   const progress = selectLessonProgress(state);
   return progress?.step === "said" || progress?.step === "asking" ? getCurrentScene(progress)?.item : undefined;
 }
@@ -190,7 +190,7 @@ export function getStopTime(progress: LessonProgress): Micros | undefined {
 
 /** Returns the time range to show as a message diagram, or undefined if this phase uses another view. */
 export function selectMessageDiagramSpan(
-  state: LessonState & Parameters<typeof selectPreviewSpan>[0],
+  state: OpenLesson & Parameters<typeof selectPreviewSpan>[0],
 ): { readonly from: Micros; readonly to: Micros } | undefined {
   if (state.preview !== undefined) return selectPreviewSpan(state);
   const progress = selectLessonProgress(state);

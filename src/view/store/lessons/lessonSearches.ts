@@ -1,6 +1,7 @@
 /** The searches in a lesson's script, and how many of them the map may show. */
+
 import type { Command } from "../../../model/protocol/commands.ts";
-import type { SearchQuery } from "../uiState.ts";
+import type { SearchQuery } from "../search/searchState.ts";
 import type { ViewState } from "../viewStore.ts";
 import { getCurrentScene, getStopTime, isPlayingToStop, selectLessonProgress } from "./lessonProgress.ts";
 

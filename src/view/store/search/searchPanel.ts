@@ -4,13 +4,8 @@ import { hasOpenQuestion, selectLessonProgress } from "../lessons/lessonProgress
 import { isShardOverview } from "../shards/shardSelection.ts";
 import type { ViewState } from "../viewStore.ts";
 
-/** The shard overview has only the search and the partition form, because the other panels belong to one shard. */
-export function selectPanel(state: ViewState): ViewState["panel"] {
-  return isShardOverview(state) && state.panel !== "partition" ? "search" : state.panel;
-}
-
 export function isSearchOpen(state: ViewState): boolean {
-  return state.isPanelOpen && selectPanel(state) === "search";
+  return state.layout.sidePanel === "search";
 }
 
 /** The chosen client, or else the first one. The choice may refer to a client of an earlier run. */

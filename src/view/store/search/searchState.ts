@@ -1,47 +1,72 @@
-/** What the search panel shows for the query. `controllers/search.ts` changes it. */
+/** The query and its results. */
 
-import type { ClientId, ReplicaId } from "../../../base/ids.ts";
-import type { Micros } from "../../../base/units.ts";
-import type { Item, ItemPayload } from "../../../model/protocol/item.ts";
-import type { RequestId } from "../../../model/protocol/replication/log.ts";
-import type { MergedItems } from "../../../model/protocol/shards/shardSearch.ts";
-import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
+import type { ClientId } from "../../../base/ids.ts";
+import type { SearchComparison } from "../../../model/protocol/search/searchComparison.ts";
+import type { LayoutState } from "../layout/layoutState.ts";
+import type { ShardPreview } from "../shards/shardPreview.ts";
+import { INITIAL_SEARCH, type ResultStory, type SearchPanelState } from "./searchPanelState.ts";
 
-/** A search that a client sent at time `at`. */
-export interface SentSearchState {
-  readonly clientId: ClientId;
-  readonly at: Micros;
-  /** Tells apart the searches that a client sent while the run was paused. Defaults to the last of them. */
-  readonly requestId?: RequestId;
+export interface SearchQuery {
+  readonly text: string;
+  /** The text to display: what the user typed, or "similar to Trail Runner". */
   readonly label: string;
-  /** With shards, the answer once it is complete. It is kept here because frames have only the last few. */
-  readonly answer?: MergedAnswer | undefined;
-  readonly items?: MergedItems | undefined;
+  /** The reference item of a similarity search. Undefined for a text query. */
+  readonly itemId: string | undefined;
+  readonly vector: Float32Array | undefined;
+  /** The reason why the text has no embedding, shown beside the field. */
+  readonly problem: string | undefined;
+  /** True for the example query that fills an empty search panel. */
+  readonly isExample?: boolean;
 }
+
+export const EMPTY_QUERY: SearchQuery = {
+  text: "",
+  label: "",
+  itemId: undefined,
+  vector: undefined,
+  problem: undefined,
+};
+
+/** A client's search, as shown in the search panel. */
+export interface RevealedSearch {
+  readonly clientId: ClientId;
+  readonly query: SearchQuery;
+  /** The number of results requested. */
+  readonly k: number;
+  readonly sought: SearchPanelState["sought"];
+}
+
+type SavedPanel = Pick<LayoutState, "panel" | "panelMode"> & Pick<SearchState, "search" | "query">;
 
 export interface SearchState {
-  /** The text that becomes the query once it has been embedded. */
-  readonly pendingText?: string | undefined;
-  readonly page: "results" | "options" | "item";
-  /** The searching client. Defaults to the first one. */
-  readonly clientId?: ClientId | undefined;
-  /** The replica whose own data is shown instead of the answer that the client would get. */
-  readonly replicaId?: ReplicaId | undefined;
-  /** The request that replaces the preview. */
-  readonly sent?: SentSearchState | undefined;
-  /** The subject of the page "item", in the version that was chosen. Defaults to the first item. */
-  readonly item?: Item | undefined;
-  /** Set if a lesson opened the search. It first hides the marks, to show the answer as the client sees it. */
-  readonly lesson?: { readonly hidesMarks: boolean };
-  /** The product that a lesson asks about, as this client wrote it. The panel shows a gap if the results omit it. */
-  readonly sought?: { readonly id: string; readonly payload: ItemPayload; readonly note: string } | undefined;
+  readonly search: SearchPanelState;
+  /** The query of the search panel and the embedding map. */
+  readonly query: SearchQuery;
+  readonly comparison: SearchComparison | undefined;
+  /** The query that `comparison` answers. It differs from `query` until the results of a new query arrive. */
+  readonly answeredQuery: SearchQuery;
+  /** The preview of `answeredQuery` across all shards, while the search panel or the map shows it. */
+  readonly shardPreview: ShardPreview | undefined;
+  /** The number of results that the user wants. Defaults to the workload's k. */
+  readonly searchK: number | undefined;
+  /** True when the table of answers shows only rows in which some replica is wrong. */
+  readonly showsOnlyDifferences: boolean;
+  /** Set while a result's page shows its vectors. */
+  readonly resultStory?: ResultStory | undefined;
+  /** Counter that increases when the search field should get the focus. The field resets it. */
+  readonly searchFocusRequests: number;
+  /** The side panel as the user had it before a run from the drill showed its wrong answer there. */
+  readonly panelBeforeDrill: SavedPanel | undefined;
 }
 
-/** Why the open result has its rank. */
-export interface ResultStory {
-  readonly sentence: string;
-  readonly reason: string;
-  readonly isWrong: boolean;
-}
-
-export const INITIAL_SEARCH: SearchState = { page: "results" };
+export const INITIAL_SEARCH_STATE: SearchState = {
+  search: INITIAL_SEARCH,
+  query: EMPTY_QUERY,
+  comparison: undefined,
+  answeredQuery: EMPTY_QUERY,
+  shardPreview: undefined,
+  searchK: undefined,
+  showsOnlyDifferences: false,
+  searchFocusRequests: 0,
+  panelBeforeDrill: undefined,
+};

@@ -5,7 +5,7 @@ import type { ShardedClusterFrame, ShardFrame } from "../../../model/protocol/fr
 import { countUnsuccessful } from "../../../model/protocol/requests/requests.ts";
 import type { ShardNames } from "../../../model/protocol/shards/shards.ts";
 import { OWN_NAMES } from "../../names/shownNames.ts";
-import { INITIAL_SEARCH } from "../search/searchState.ts";
+import { INITIAL_SEARCH } from "../search/searchPanelState.ts";
 import { getViewName, isPageView, type MainViewName, VIEWS } from "../views.ts";
 
 /** The fields of the store that tell what is shown. */

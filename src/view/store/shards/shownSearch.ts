@@ -1,6 +1,7 @@
 /** Which search across shards belongs to the visible query: the one that the user sent, or else the preview. */
+
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
-import type { SentSearchState } from "../search/searchState.ts";
+import type { SentSearchState } from "../search/searchPanelState.ts";
 import type { ViewState } from "../viewStore.ts";
 import type { ShardPreview } from "./shardPreview.ts";
 

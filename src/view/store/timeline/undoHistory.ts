@@ -2,11 +2,13 @@
  * Pure reducers for undo, redo and branches. A future that the user abandons is saved as a branch. Commands, branch
  * switches and opening another run can all be undone.
  */
+
 import { formatClock } from "../../../base/formatTime.ts";
 import type { Micros } from "../../../base/units.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../../model/protocol/session.ts";
-import type { SavedRun, UiState } from "../uiState.ts";
+import type { UiState } from "../uiState.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
+import type { SavedRun } from "./undoState.ts";
 
 const MAX_UNDO_STEPS = 50;
 

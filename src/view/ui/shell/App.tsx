@@ -4,9 +4,11 @@ import { CSPProvider } from "@base-ui/react/csp-provider";
 import { type ReactNode, useEffect, useLayoutEffect } from "react";
 import { isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
+import { fillsPage } from "../../store/layout/decideLayout.ts";
+import { isWatchingDrillRun } from "../../store/layout/layers.ts";
 import { isPuzzleOpen } from "../../store/lessons/puzzle.ts";
 import { isPreviewShown } from "../../store/search/searchPanel.ts";
-import { getViewName } from "../../store/views.ts";
+import { useViewport } from "../shared/browser/useViewport.ts";
 import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "../shared/hooks/appContext.ts";
 import { Diagram } from "../views/Diagram.tsx";
 import "./app.css";
@@ -14,25 +16,17 @@ import "./aroundStage.css";
 import "./sidePanelGrid.css";
 import "./notices/notices.css";
 import "./timeline/foot.css";
-import { isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
 import { isComputingRun } from "../../narration/selectStory.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
 import { selectMessageDiagramSpan } from "../../store/lessons/lessonProgress.ts";
 import { hasLessonText, hidesVerdict, showsSlides } from "../../store/lessons/lessonText.ts";
 import { isPreviewPending } from "../../store/lessons/whatIfState.ts";
 import { isShardOverview, isShardView, selectNamingKey } from "../../store/shards/shardSelection.ts";
-import type { ViewState } from "../../store/viewStore.ts";
 import { isStandaloneView } from "../../store/views.ts";
 import { useKeyboardShortcuts } from "../shared/actions/keyboard.ts";
 import { usePaletteShortcut } from "../shared/actions/paletteShortcut.ts";
 import { listenForBackButton } from "../shared/browser/backButton.ts";
-import {
-  CRAMPED_VIEWPORT,
-  LARGE_VIEWPORT,
-  NARROW_VIEWPORT,
-  PHONE_VIEWPORT,
-  SHORT_VIEWPORT,
-} from "../shared/browser/breakpoints.ts";
+import { CRAMPED_VIEWPORT, LARGE_VIEWPORT, NARROW_VIEWPORT, SHORT_VIEWPORT } from "../shared/browser/breakpoints.ts";
 import { listenForTooltipDismissal } from "../shared/browser/dismissTooltips.ts";
 import { isEmbedded } from "../shared/browser/embedUrl.ts";
 import { syncPanelPreferences } from "../shared/browser/panelPreferences.ts";
@@ -175,11 +169,6 @@ function StageTags() {
   );
 }
 
-/** In a presentation, Compare is a dialog instead. */
-function fillsPage({ view, isPresenting }: ViewState): boolean {
-  return view === "drill" || (view === "compare" && !isPresenting);
-}
-
 /** Chooses which grid layout in `aroundStage.css` places the text around the main view. */
 function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
@@ -199,7 +188,11 @@ function VisibleCounters() {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const hasNoRoom = useMediaQuery(`${NARROW_VIEWPORT}, ${SHORT_VIEWPORT}`);
   const isWanted = useView(
-    (state) => (state.isPresenting || !isLarge) && hasLessonText(state) && !state.isPanelOpen && !hidesVerdict(state),
+    (state) =>
+      (state.isPresenting || !isLarge) &&
+      hasLessonText(state) &&
+      state.layout.sidePanel === undefined &&
+      !hidesVerdict(state),
   );
   return isWanted && !hasNoRoom ? <PresentedCounters /> : null;
 }
@@ -215,11 +208,9 @@ function Page({ services }: { readonly services: AppServices }) {
   const words = useTextLayout();
   const hasCard = useView(({ scenario, isScenarioCardHidden }) => scenario !== undefined && !isScenarioCardHidden);
   const isPage = useView(fillsPage);
-  const hasTimeline = useView((state) => state.isTimelineOpen) && !isPage;
+  const hasTimeline = useView(({ layout }) => layout.isTimelineExpanded);
   const isDrillRun = useView(isWatchingDrillRun);
-  // On a phone, the space-time diagram takes the place of the side panel.
-  const isPanelCovered = useMediaQuery(PHONE_VIEWPORT) && getViewName(view) === "spacetime";
-  const hasPanel = useView((state) => state.isPanelOpen) && !isPage && !isPanelCovered;
+  const hasPanel = useView(({ layout }) => layout.sidePanel !== undefined);
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle adapts the page itself.
   const isPresented = useView((state) => state.isPresenting) && !isPuzzle;
@@ -230,13 +221,14 @@ function Page({ services }: { readonly services: AppServices }) {
   const naming = useView(selectNamingKey);
   useRootAttribute("computing", useView(isComputingRun) && !isPage ? "" : undefined);
   useEffect(() => {
-    if (queryParams.has("present")) services.store.setState({ isPresenting: true });
+    if (queryParams.has("present")) services.store.getState().startPresenting();
   }, [services]);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   useEffect(() => syncPanelPreferences(services.store, location), [services]);
   useEffect(() => listenForBackButton(services), [services]);
   usePaletteShortcut(services);
   useTheme();
+  useViewport();
   useFocusRecovery([view, hasPanel, isOfShards].join());
   useSearchPolling();
   return (

@@ -1,7 +1,9 @@
 /** The startup screen. It draws the running cluster without React while the rest of the app loads. */
+
 import { OPENING_STORY } from "../../narration/openingStory.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
 import { resolveTabStops } from "../drawing/figures/clusterFigure.ts";
+import { NARROW_VIEWPORT } from "../shared/browser/breakpoints.ts";
 import { getInitialPanels } from "../shared/browser/panelPreferences.ts";
 import { FIRST_LESSON_INPUT, recordEarlyInput } from "../shared/startup/earlyInput.ts";
 import { StagePainter } from "../views/cluster/stage/stagePainter.ts";
@@ -76,7 +78,9 @@ function createOpeningText(): HTMLElement {
 export function showStartupScreen(root: HTMLElement, frames: FrameSource): StartupScreen {
   const isDark = matchMedia("(prefers-color-scheme: dark)").matches;
   document.documentElement.dataset.theme = isDark ? "dark" : "light";
-  const { all, panel, foot: isTimelineOpen } = getInitialPanels(location);
+  const { all, panel, foot } = getInitialPanels(location);
+  // On a phone, `decideLayout` will give the room to the side panel.
+  const isTimelineExpanded = foot && !(panel && matchMedia(NARROW_VIEWPORT).matches);
   const scope = all ? "all" : "plain";
   const plane = createElement("div", "stage-plane");
   const surface = createElement("div", "stage-figure");
@@ -98,10 +102,10 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   const note = createElement("p", "first-picture-note", "The cluster is running. Loading the controls…");
   note.setAttribute("role", "status");
   const footer = createElement("div", "foot");
-  footer.dataset.open = String(isTimelineOpen);
+  footer.dataset.open = String(isTimelineExpanded);
   const time = createElement("div", "app-time", footer);
   const page = createElement("main", "app", createElement("div", "app-bar", note), stage, time);
-  Object.assign(page.dataset, { words: "large", timeline: String(isTimelineOpen), boot: "picture" });
+  Object.assign(page.dataset, { words: "large", timeline: String(isTimelineExpanded), boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
     page.dataset.panel = "shared";

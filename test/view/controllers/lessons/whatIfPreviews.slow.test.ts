@@ -7,7 +7,6 @@ import { buildWhatIfInputs } from "../../../../src/data/scenarios/lessons/whatIf
 import { defaultInputs } from "../../../../src/host/firstRun.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
 import { dispatchCommand } from "../../../../src/view/controllers/dispatchCommand.ts";
-import { updateWhatIf } from "../../../../src/view/controllers/lessons/closePreview.ts";
 import { describeWhatIfResult } from "../../../../src/view/controllers/lessons/whatIfHeadline.ts";
 import { startWhatIf, type WhatIfOffer } from "../../../../src/view/controllers/lessons/whatIfPreviews.ts";
 import { createQuorumWhatIf } from "../../../../src/view/controllers/replication/quorumReplay.ts";
@@ -17,9 +16,7 @@ import {
   getSelectedOutcome,
   isPreviewPending,
   previewKey,
-  resetWhatIf,
   selectPreviewSpan,
-  setWhatIfValue,
 } from "../../../../src/view/store/lessons/whatIfState.ts";
 import { countLostWrites } from "../../../../src/view/store/writes/lostWrites.ts";
 import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";
@@ -57,7 +54,7 @@ async function atAnswer(name: string) {
 }
 
 async function move(page: AppServices, number: number, place: number): Promise<void> {
-  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, number, place));
+  page.store.getState().chooseWhatIfValue(number, place);
   const key = previewKey(draggingOf(page), draggingOf(page).chosen);
   await vi.waitFor(() => expect(page.store.getState().preview).toBe(key));
 }
@@ -79,7 +76,7 @@ it("previews the selected values, then restores the real run with its history", 
   expect(titleOf(page)).toMatch(/^Orders lost: 0 \(was 18\)/);
   await move(page, 1, 0);
   expect(page.store.getState().feed).toEqual(shown.feed);
-  updateWhatIf(page, resetWhatIf);
+  page.store.getState().resetWhatIf();
   await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
   expect(page.store.getState()).toMatchObject({ runHash, feed, lanes });
 
@@ -108,7 +105,7 @@ it("changes a value before its preview is ready, and computes that preview next"
   };
   onTestFinished(startWhatIf({ ...page, planMany: (_, work) => work(slowPlan) }, offer));
   await vi.waitFor(() => expect(waiting).toHaveLength(1));
-  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, 0, 2));
+  page.store.getState().chooseWhatIfValue(0, 2);
   expect(isPreviewPending(page.store.getState())).toBe(true);
   expect(describeWhatIfResult(draggingOf(page))).toEqual({
     title: "What if a write waits for 3 of 3 replicas?",
@@ -169,7 +166,7 @@ it("resets the value when a dialog or a view without preview support opens", asy
     expect(draggingOf(page).before).toBeUndefined();
     await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
   }
-  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, 0, 2));
+  page.store.getState().chooseWhatIfValue(0, 2);
   expect(page.store.getState().view).toBe("stage");
 });
 
@@ -187,7 +184,7 @@ it("keeps the preview's messages out of the real run's space-time diagram", asyn
   const feed = new EventLoader(page, () => undefined);
   await move(page, 0, 0);
   expect(await whole(feed)).not.toEqual(own);
-  updateWhatIf(page, resetWhatIf);
+  page.store.getState().resetWhatIf();
   await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
   expect(await whole(feed)).toEqual(own);
 });
@@ -198,7 +195,7 @@ it("recomputes a preview that the session has discarded", async () => {
   await vi.waitFor(() => expect(Object.keys(draggingOf(page).outcomes)).toHaveLength(3));
   // Reopen the run, as undo does.
   await page.session.open(scenario.inputs, page.store.getState().virtualNow);
-  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, 0, 2));
+  page.store.getState().chooseWhatIfValue(0, 2);
   await vi.waitFor(() => expect(page.store.getState().config?.cluster.writeQuorum).toBe(3));
 });
 

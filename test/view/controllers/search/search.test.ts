@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
-import { sendSearch, setQuery } from "../../../../src/view/controllers/search/search.ts";
+import { sendSearch } from "../../../../src/view/controllers/search/search.ts";
 import { createRunInputs } from "../../../../src/view/store/runInputs.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { shardedTestConfig } from "../../../support/shardedClusters.ts";
@@ -17,7 +17,7 @@ it.each([
   await vi.waitFor(() => expect(store.getState()).toMatchObject({ config: { seed: 7 }, playing: false }));
   const play = vi.spyOn(session, "play");
   const vector = new Float32Array(datasetByName(config.workload.dataset).dimension).fill(1);
-  setQuery(page, { ...store.getState().query, vector });
+  page.store.getState().chooseQuery({ ...store.getState().query, vector });
   await sendSearch(page);
   expect((await session.inputs()).inputs.commands).toMatchObject([{ command: { kind: "search" } }]);
   expect(play).toHaveBeenCalledTimes(resumptions);

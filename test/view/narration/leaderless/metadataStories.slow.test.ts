@@ -169,9 +169,9 @@ it("predicts and explains that a minority cannot write, even with W = 1", () => 
 
 it("previews the death of the metadata's leader", () => {
   const narrated = start({}, SHARDS);
-  narrated.store.setState({ previewedChange: { what: "dies", machine: replicaId(1) } });
+  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(1) } });
   expect(tell(narrated, 0)).toMatch(/writes to 3 shards pause.*metadata needs a new leader/);
-  narrated.store.setState({ previewedChange: { what: "dies", machine: replicaId(2) } });
+  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(2) } });
   expect(tell(narrated, 0)).toContain("all shards stay available");
 });
 
@@ -201,8 +201,8 @@ it("predicts that only the side of the only voter can write", () => {
   expect(describePartitionSide([replicaId(1)], cluster, replicas)).toContain("can write and search");
   expect(describePartitionSide([2, 3].map(replicaId), cluster, replicas)).toContain("refuses writes");
   const narrated = start({ metadata: { voters: 1 } }, SHARDS);
-  narrated.store.setState({ previewedChange: { what: "dies", machine: replicaId(1) } });
+  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(1) } });
   expect(tell(narrated, 0)).toContain("would have no majority");
-  narrated.store.setState({ previewedChange: { what: "dies", machine: replicaId(2) } });
+  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(2) } });
   expect(tell(narrated, 0)).toContain("all shards stay available");
 });

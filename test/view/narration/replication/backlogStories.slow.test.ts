@@ -10,7 +10,6 @@ import { compareSearch, type SearchableRun } from "../../../../src/host/searchCo
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
 import { DEFAULT_SHARDS } from "../../../../src/model/protocol/shards/shards.ts";
-import { setQuery } from "../../../../src/view/controllers/search/search.ts";
 import { createTextQuery } from "../../../../src/view/controllers/search/searchQueries.ts";
 import { performStoryAction } from "../../../../src/view/controllers/storyActions.ts";
 import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
@@ -119,7 +118,7 @@ it("keeps a query that the user typed", async () => {
   const page = new MenuRun(config);
   await page.choose(r3, "Slow down");
   page.storyAfter(seconds(5));
-  setQuery(page, createTextQuery(config.workload, "red"));
+  page.store.getState().chooseQuery(createTextQuery(config.workload, "red"));
   await page.choose(r3, "Search here");
   expect(page.store.getState().query.text).toBe("red");
 });

@@ -83,7 +83,7 @@ describe.each([
 
 it("the story of a single shard reports its failing clients, and still leads back", () => {
   const run = startRun({}, { ...DEFAULT_SHARDS, count: 2 });
-  run.store.setState({ shard: 0 });
+  run.store.patchState({ shard: 0 });
   run.give({ kind: "partition", groups: [[c1]] });
   expect(run.storyAfter(seconds(10))).toMatchObject({
     sentence: expect.stringMatching(/^Shard A: some .* are failing\.$/),

@@ -1,4 +1,5 @@
 // The predicted replica moves match what happens when a machine joins or leaves.
+
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
@@ -6,7 +7,7 @@ import type { MachineId } from "../../../../src/model/protocol/shards/shards.ts"
 import { listPendingMoves } from "../../../../src/model/shards/rebalancing.ts";
 import { canAddMachine, planRebalance } from "../../../../src/view/narration/shards/rebalancePlan.ts";
 import { describeMoveProgress } from "../../../../src/view/narration/shards/replicaMoveText.ts";
-import type { HypotheticalChange } from "../../../../src/view/store/uiState.ts";
+import type { HypotheticalChange } from "../../../../src/view/store/selection/selectionState.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { changeMachinesAtRandom } from "../../../support/machineChanges.ts";
 import { captureShardedFrame, createMonitoredShardedRun, shardedTestConfig } from "../../../support/shardedClusters.ts";

@@ -1,4 +1,5 @@
 // Descriptions of shard repair and rolling restarts are true, and predicted repairs really happen.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { replicaId as m, slotOf } from "../../../../src/base/ids.ts";
@@ -12,8 +13,8 @@ import { predictOutage } from "../../../../src/view/narration/shards/shardAvaila
 import { narrateShardOverview, selectShardedStory } from "../../../../src/view/narration/shards/shardedStories.ts";
 import { describeUnderReplication, predictRepairs } from "../../../../src/view/narration/shards/shardRepairText.ts";
 import { createEmptyRunState } from "../../../../src/view/store/runState.ts";
+import type { HypotheticalChange } from "../../../../src/view/store/selection/selectionState.ts";
 import { collectMetrics } from "../../../../src/view/store/timeline/metricsExport.ts";
-import type { HypotheticalChange } from "../../../../src/view/store/uiState.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { findStyleProblems } from "../../../support/narrationChecker.ts";

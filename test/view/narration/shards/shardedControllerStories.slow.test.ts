@@ -13,7 +13,7 @@ import { narrateShardOverview } from "../../../../src/view/narration/shards/shar
 import { diagnoseShards } from "../../../../src/view/narration/shards/shardProblemLabels.ts";
 import { predictRepairs } from "../../../../src/view/narration/shards/shardRepairText.ts";
 import { findSkipTarget } from "../../../../src/view/store/controller/countdowns.ts";
-import type { HypotheticalChange } from "../../../../src/view/store/uiState.ts";
+import type { HypotheticalChange } from "../../../../src/view/store/selection/selectionState.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { findWritableShards } from "../../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { caseCount } from "../../../support/cases.ts";

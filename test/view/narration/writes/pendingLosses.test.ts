@@ -45,7 +45,7 @@ function watchHeal(cluster: object, leader: string, others: readonly string[], m
   const dataset = datasetByName("colours");
   const run = createRun(inputs, dataset, PAGE_MONITORING);
   const store = createViewStore();
-  store.setState({ shard });
+  store.patchState({ shard });
   const apply = createFrameApplier(store);
   const look = (at: Micros) => {
     replay(inputs, dataset, at, run);

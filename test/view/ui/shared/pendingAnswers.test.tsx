@@ -4,7 +4,7 @@ import { act, render, renderHook, screen, waitFor } from "@testing-library/react
 import type { ReactNode } from "react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
-import { setQuery, setTextQuery } from "../../../../src/view/controllers/search/search.ts";
+import { setTextQuery } from "../../../../src/view/controllers/search/search.ts";
 import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
 import ResultPage from "../../../../src/view/ui/shell/panels/search/ResultPage.tsx";
@@ -17,10 +17,14 @@ async function renderInPage<Result>(useResult: () => Result) {
   const page = await createHeadlessPage();
   await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
   await setTextQuery(page, "tent");
-  page.store.setState({ panel: "search", isPanelOpen: true });
+  page.store.patchState({ panel: "search", panelMode: "open" });
   const { query } = page.store.getState();
   const askOther = () =>
-    act(() => setQuery(page, { ...query, label: "other", vector: present(query.vector, "a vector").toReversed() }));
+    act(() =>
+      page.store
+        .getState()
+        .chooseQuery({ ...query, label: "other", vector: present(query.vector, "a vector").toReversed() }),
+    );
   const wrapper = ({ children }: { children: ReactNode }) => <AppContext value={page}>{children}</AppContext>;
   return { ...page, askOther, wrapper, ...renderHook(useResult, { wrapper }) };
 }
@@ -53,7 +57,7 @@ it("withholds the index report and the recommendations of a previous run", async
   render(<ResultPage />, { wrapper });
   const recommendations = await screen.findByRole("list", { name: "You might also like" });
   await waitFor(() => expect(result.current).toBeDefined());
-  act(() => store.setState(({ runId }) => ({ runId: runId + 1 })));
+  act(() => store.patchState(({ runId }) => ({ runId: runId + 1 })));
   expect(result.current).toBeUndefined();
   expect(recommendations).not.toBeInTheDocument();
 });

@@ -52,7 +52,7 @@ describe("the toolbar", () => {
     const { user, store } = await renderApp({ shows: "plain" });
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
     await user.click(await screen.findByRole("menuitemcheckbox", { name: "Protocol marks", checked: false }));
-    expect(store.getState()).toMatchObject({ showsProtocolMarks: true, isPanelOpen: false, isTimelineOpen: false });
+    expect(store.getState()).toMatchObject({ showsProtocolMarks: true, panelMode: "closed", isTimelineOpen: false });
     await user.keyboard("{Escape}");
     await waitFor(() => expect(screen.queryByRole("menu")).toBeNull());
     await user.keyboard("i");
@@ -69,7 +69,7 @@ describe("the toolbar", () => {
   it("asks before a step of N replaces a scenario", async () => {
     const { user, session, store } = await renderApp();
     const { inputs, at } = await session.inputs();
-    act(() => store.setState({ scenario: { name: "a", title: "A", about: "", inputs, at, speed: 1 } }));
+    act(() => store.patchState({ scenario: { name: "a", title: "A", about: "", inputs, at, speed: 1 } }));
     await user.click((await openClusterMenu(user)).getByRole("button", { name: "Increase N" }));
     expect(await screen.findByRole("button", { name: "From the beginning" })).toBeVisible();
     expect(session.opened).toEqual([]);

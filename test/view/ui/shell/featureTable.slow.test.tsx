@@ -174,9 +174,9 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
     withActions({ do: "setQueueTimeout", queueTimeout: "1s" }),
     withActions({ do: "setQueueOrder", queueOrder: "readsLast" }),
     withOption({ queueOrder: "readsLast" }),
-    withScene({ view: "load" }),
+    withScene({ picture: "load" }),
   ],
-  backups: [withActions({ do: "backup" }, { at: "2s", do: "restoreBackup" }), withScene({ view: "backups" })],
+  backups: [withActions({ do: "backup" }, { at: "2s", do: "restoreBackup" }), withScene({ picture: "backups" })],
   scriptedRead: [withActions({ do: "read", id: "p-001" })],
   bulkDelete: [withActions({ do: "deleteCategory", category: "Tents" })],
   reembedding: [withActions({ do: "reembed" })],
@@ -200,12 +200,12 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   hedgeChange: [withActions({ do: "setHedgeAfter", hedgeAfter: "100ms" })],
   healing: [healing],
   history: [
-    withScene({ view: "history", item: "p-001" }),
+    withScene({ picture: "history", item: "p-001" }),
     onPage("view-history", async ({ session }) =>
       expect(await session.ask("itemHistory", "p-001")).toMatchObject({ id: "p-001" }),
     ),
   ],
-  logs: [withScene({ view: "logs" }), onPage("view-logs", showsRole("img", <Diagram name="logs" />))],
+  logs: [withScene({ picture: "logs" }), onPage("view-logs", showsRole("img", <Diagram name="logs" />))],
   spacetime: [
     onPage("view-spacetime", async ({ session }) => {
       const { events } = await session.ask("chronicle", { from: ZERO, to: seconds(1), limit: 1_000 });

@@ -116,7 +116,7 @@ describe("the first screen", () => {
 
   it("reveals a presentation's stale counter after the first stale answer, and keeps it when rewinding", async () => {
     const { emit, store } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    act(() => store.setState({ isPresenting: true, scenario: createSandboxScenario(), isPanelOpen: false }));
+    act(() => store.patchState({ isPresenting: true, scenario: createSandboxScenario(), panelMode: "closed" }));
     await screen.findByRole("region", { name: "Acknowledged and lost writes" });
     expect(screen.queryByRole("button", { name: /stale results$/ })).toBeNull();
     const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };

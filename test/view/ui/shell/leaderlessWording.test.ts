@@ -102,7 +102,7 @@ describe("a leaderless cluster", () => {
 
   it("has no leader terms in its menus, shortcuts or partition dialog", () => {
     const store = createViewStore();
-    store.setState(extractFrameState(createEmptyRunState(), leaderlessTrouble));
+    store.patchState(extractFrameState(createEmptyRunState(), leaderlessTrouble));
     const state = store.getState();
     const namesOf = (verb: MenuEntry): readonly string[] => [verb.name, ...(verb.choices ?? []).flatMap(namesOf)];
     const { replicas } = state;

@@ -126,6 +126,6 @@ it.each([
     await expectMenuItems(names);
   }
   const inputs = createPatchedRun(healthyTrio.config, {});
-  act(() => store.setState({ scenario: { name: "a", title: "A", about: "", inputs, at: ZERO, speed: 1 } }));
+  act(() => store.patchState({ scenario: { name: "a", title: "A", about: "", inputs, at: ZERO, speed: 1 } }));
   await expectMenuItems(["Leave lesson"]);
 });

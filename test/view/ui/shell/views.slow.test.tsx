@@ -39,18 +39,17 @@ async function openInOtherPage(page: AppServices): Promise<ViewState> {
 it("closes things in the reverse order of their opening", async () => {
   const page = await openPage();
   const { store } = page;
-  store.subscribe(() => countBackLayers(store));
-  const { openView, openPanel, select, notify } = store.getState();
+  const { openView, openPanel, select, notify, toggleTimeline } = store.getState();
   const openers = [
     ...(["both", "map", "backups"] as const).map((picture) => () => openView(picture)),
     () => openPanel("search"),
-    () => store.setState({ isTimelineOpen: true }),
+    toggleTimeline,
     () => select({ kind: "replica", replicaId: r2 }),
     () => notify("Something."),
   ];
   const look = () => {
-    const { view, isPanelOpen, isTimelineOpen, selection, notice } = store.getState();
-    return { view, isPanelOpen, isTimelineOpen, selection, notice };
+    const { view, layout, selection, notice } = store.getState();
+    return { view, layout, selection, notice };
   };
   fc.assert(
     fc.property(fc.shuffledSubarray(openers, { minLength: 2 }), (steps) => {
@@ -88,15 +87,15 @@ it.each<Partial<ViewState>>([
     view: "compare",
     compareChoices: { basis: "beginning", seconds: 10, columns: inEveryMode(healthyTrio.config.cluster).slice(1) },
   },
-])("keeps the selection of $picture in a link", async (selected) => {
+])("keeps the selection of $view in a link", async (selected) => {
   const page = await openPage();
-  page.store.setState(selected);
+  page.store.patchState(selected);
   expect(await openInOtherPage(page)).toMatchObject(selected);
 });
 
 it("keeps the map's query and the open shard in a link", async () => {
   const page = await openPage();
-  page.store.setState(withViews(["map"]));
+  page.store.patchState(withViews(["map"]));
   await setTextQuery(page, "warm jacket");
   expect((await openInOtherPage(page)).query).toEqual(page.store.getState().query);
   await toggleSharding(page);
@@ -108,7 +107,7 @@ it("keeps the map's query and the open shard in a link", async () => {
 
 it("does not open a requested view that was closed while its run opened", async () => {
   const page = await openPage();
-  const saved = { ...(await captureOpenRun(page)), view: "logs" };
+  const saved = { ...(await captureOpenRun(page)), picture: "logs" };
   history.replaceState(null, "", "?view=logs");
   await openWithRequestedView(page, async () => {
     expect(countBackLayers(page.store)).toBe(1);

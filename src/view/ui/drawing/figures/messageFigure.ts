@@ -1,9 +1,10 @@
 /** The messages on the stage: labels for a few of them, and shapes on a canvas for the rest. */
+
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import { type Box, contains, type Point } from "../../../layout/geometry.ts";
 import { isInFlight, locateMessage } from "../../../layout/network/messagePositions.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
-import type { Selection } from "../../../store/viewStore.ts";
+import type { Selection } from "../../../store/selection/selectionState.ts";
 import { writeAttribute } from "./domUpdates.ts";
 import type { FollowingFeature } from "./followingFeature.ts";
 import { type DrawOptions, MessageCanvas } from "./messageCanvas.ts";

@@ -16,7 +16,7 @@ import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatPercent } from "../../../store/format.ts";
-import type { LaneSeries, ReplicaSummary } from "../../../store/viewStore.ts";
+import type { LaneSeries, ReplicaSummary } from "../../../store/runState.ts";
 
 /** A value, and the replica to which it belongs. */
 interface ReplicaValue {

@@ -2,6 +2,7 @@
  * The dialog for importing vectors or texts: choose a file, name its columns if necessary, preview it and start a run.
  * If an existing run needs the file, the dialog resumes that run instead.
  */
+
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
 import { formatFileSize } from "../../../../data/formats/fileSize.ts";
@@ -12,12 +13,12 @@ import { describeCutTexts, type EmbeddedFile } from "../../../../data/texts/text
 import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
-import { setTextQuery, showSearch } from "../../../controllers/search/search.ts";
+import { setTextQuery } from "../../../controllers/search/search.ts";
 import { formatCount } from "../../../store/format.ts";
+import type { RequiredVectors, VectorImportRequest } from "../../../store/layout/dialogs.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import { withTrafficFor } from "../../../store/traffic.ts";
-import type { RequiredVectors, VectorImportRequest } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
@@ -137,8 +138,8 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
       // This message stays until it is dismissed, because the user may have left during the embedding.
       if (cut !== undefined) state.notifyUntilDismissed(cut);
       if (findTextEmbedder(data) === undefined) return;
-      showSearch(services);
-      services.store.setState({ searchFocusRequests: state.searchFocusRequests + 1 });
+      services.store.getState().showSearch();
+      services.store.getState().focusSearchField();
     }),
   );
   void storeVectors(table);

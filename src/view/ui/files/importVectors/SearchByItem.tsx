@@ -2,7 +2,6 @@
 
 import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/datasets/embedQuery.ts";
 import { type DatasetItem, findTextEmbedder, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
-import { setQuery } from "../../../controllers/search/search.ts";
 import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
@@ -23,7 +22,7 @@ export default function SearchByItem({ data, wanted, isCompact }: SearchByItemPr
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
     if (draft !== undefined)
-      setQuery(services, createVectorQuery({ id, payload: draft.payload, values: draft.embedding }));
+      services.store.getState().chooseQuery(createVectorQuery({ id, payload: draft.payload, values: draft.embedding }));
   };
   return (
     <div className="rows">

@@ -4,7 +4,7 @@ import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
 import { choicesIn } from "../../../../data/importing/fileChoices.ts";
 import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
-import type { RequiredVectors } from "../../../store/uiState.ts";
+import type { RequiredVectors } from "../../../store/layout/dialogs.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { withVectors } from "./vectorsInUse.ts";
 

@@ -1,4 +1,5 @@
 /** The state machine of the import dialog. The file is parsed and embedded in workers. */
+
 import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
 import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
@@ -9,7 +10,7 @@ import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingServic
 import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";
 import { type EmbeddedFile, type TextFile, toTextFile } from "../../../../data/texts/textFile.ts";
 import type { EmbedderName } from "../../../../model/protocol/dataset.ts";
-import type { VectorImportRequest } from "../../../store/uiState.ts";
+import type { VectorImportRequest } from "../../../store/layout/dialogs.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { fetchSource, type Source } from "./fileSource.ts";
 import { type ReadingRemedy, suggestRemedies } from "./readingRemedies.ts";

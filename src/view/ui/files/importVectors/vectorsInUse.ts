@@ -1,7 +1,8 @@
 /** Keeps loaded vectors in memory as long as some run on the page, or one to undo or redo, needs them. */
+
 import { type LoadedTable, registerLoadedTable, unloadAllBut } from "../../../../data/datasets/loadedDatasets.ts";
 import type { DatasetName } from "../../../../model/protocol/dataset.ts";
-import type { SavedRun } from "../../../store/uiState.ts";
+import type { SavedRun } from "../../../store/timeline/undoState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 

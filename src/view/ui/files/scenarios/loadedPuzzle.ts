@@ -2,7 +2,7 @@
 
 import type { Puzzle } from "../../../../model/protocol/lessons/puzzle.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 
 export type LoadedPuzzle = LoadedScenario & { readonly puzzle: Puzzle };
 

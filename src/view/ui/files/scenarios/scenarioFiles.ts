@@ -14,8 +14,8 @@ import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
 import { createLoadedPuzzle } from "./loadedPuzzle.ts";
 
 /** Hand-written scenario files are far smaller than this. */

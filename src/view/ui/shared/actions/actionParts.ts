@@ -1,7 +1,7 @@
 /** Conditions and handlers that the records of several topics share. */
 
 import { FEATURE_OF_DIALOG } from "../../../store/featureSupport.ts";
-import type { OpenDialog } from "../../../store/uiState.ts";
+import type { OpenDialog } from "../../../store/layout/dialogs.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { ActionRecord } from "./actionTypes.ts";
 

@@ -2,12 +2,10 @@
 
 import { createKillCommand } from "../../../../model/protocol/commands.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
-import { openPartitionForm } from "../../../controllers/faults/partitionForm.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { listPowerCommands, type PowerState } from "../../../store/faults/powerCommands.ts";
 import { pickMachineToKill } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import { isEmbedded } from "../browser/embedUrl.ts";
 import { hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
 import type { ActionRecord, ActionRecords } from "./actionTypes.ts";
 
@@ -52,7 +50,7 @@ export const FAULT_ACTIONS = {
     group: "Faults",
     help: { description: "Choose which replicas can reach each other", synonyms: ["split", "cut", "netsplit"] },
     isAllowed: hasRun,
-    perform: ({ store }) => openPartitionForm(store, !isEmbedded()),
+    perform: ({ store }) => store.getState().openPartitionForm(),
   },
   heal: {
     name: "Heal the network",

@@ -1,5 +1,4 @@
 import type { AppServices } from "../hooks/appContext.ts";
-import { stopPresenting } from "./dismissibleLayers.ts";
 
 /** Some browsers refuse without a user gesture. Pressing F tries again. */
 export function enterFullscreen(): void {
@@ -8,7 +7,7 @@ export function enterFullscreen(): void {
 
 /** Starts the presentation. A second call ends it, unless full screen has been left and can be restored. */
 export function togglePresentation(services: AppServices): void {
-  if (!services.store.getState().isPresenting) services.store.setState({ isPresenting: true });
+  if (!services.store.getState().isPresenting) services.store.getState().startPresenting();
   else if (document.fullscreenEnabled && document.fullscreenElement === null) enterFullscreen();
-  else stopPresenting(services);
+  else services.store.getState().stopPresenting();
 }

@@ -1,6 +1,7 @@
 /** Ctrl/Cmd+K. Unlike the other shortcuts, it also works in text fields, menus and presentations. */
+
 import { useEffect } from "react";
-import type { OpenDialog } from "../../../store/uiState.ts";
+import type { OpenDialog } from "../../../store/layout/dialogs.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { actionById } from "./actions.ts";
 import { toShortcutKey } from "./keyboard.ts";

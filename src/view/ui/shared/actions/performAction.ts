@@ -3,7 +3,6 @@
 import { getLatestState } from "../../../controllers/dispatchCommand.ts";
 import { afterPreview } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { closePageViews } from "../../../controllers/viewNavigation.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { selectUnsupportedReason } from "../../../store/featureSupport.ts";
 import { isShardOverview, type ShardSelection } from "../../../store/shards/shardSelection.ts";
@@ -33,7 +32,7 @@ export function closesPageView({ keepsPage }: Action, { view }: ViewState): bool
 
 /** Executes an action if it is possible now. If a lesson or the cluster prevents it, a notice gives the reason. */
 export async function performAction(action: Action, services: AppServices): Promise<void> {
-  if (closesPageView(action, services.store.getState())) closePageViews(services);
+  if (closesPageView(action, services.store.getState())) services.store.getState().closePageViews();
   if (action.keepsPreview === true) return await performNow(action, services);
   // A preview is always paused, so the button says "Play" even if the real run was playing.
   const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;

@@ -99,8 +99,7 @@ export const TIME_ACTIONS = {
     help: { description: "Enter a time on the timeline", synonyms: ["seek", "jump"] },
     isAllowed: hasRun,
     whenPresenting: "unavailable",
-    perform: ({ store }) =>
-      store.setState(({ clockFocusRequests }) => ({ clockFocusRequests: clockFocusRequests + 1 })),
+    perform: ({ store }) => store.getState().askForTime(),
   },
   branches: {
     name: "Branches of this run…",

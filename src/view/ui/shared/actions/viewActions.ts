@@ -3,13 +3,12 @@
 import { present } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
-import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
 import { openSearch } from "../../../controllers/search/search.ts";
+import type { PanelName } from "../../../store/layout/layoutState.ts";
 import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
-import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
+import { WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
 import { pickMachineToKill, summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import type { PanelName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
 import type { Action, ActionId, ActionRecord, ActionRecords } from "./actionTypes.ts";
@@ -38,7 +37,7 @@ function stepsWhatIf(key: keyof typeof WHAT_IF_SHORTCUTS): ActionBehaviour {
     isAllowed: ({ whatIf }) => whatIf !== undefined,
     isKeyListed: ({ whatIf }) => (whatIf?.chosen.length ?? 0) > 0,
     keepsPreview: true,
-    perform: (services) => updateWhatIf(services, (whatIf) => applyWhatIfKey(whatIf, WHAT_IF_SHORTCUTS[key])),
+    perform: ({ store }) => store.getState().pressWhatIfKey(WHAT_IF_SHORTCUTS[key]),
   };
 }
 
@@ -54,7 +53,7 @@ export const VIEW_ACTIONS = {
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "unavailable",
-    perform: ({ store }) => store.setState(({ showsProtocolMarks }) => ({ showsProtocolMarks: !showsProtocolMarks })),
+    perform: ({ store }) => store.getState().toggleProtocolMarks(),
   },
   timeline: {
     name: "Timeline",
@@ -63,7 +62,7 @@ export const VIEW_ACTIONS = {
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "unavailable",
-    perform: ({ store }) => store.setState(({ isTimelineOpen }) => ({ isTimelineOpen: !isTimelineOpen })),
+    perform: ({ store }) => store.getState().toggleTimeline(),
   },
   present: {
     name: "Present",
@@ -110,7 +109,7 @@ export const VIEW_ACTIONS = {
       const isOpen =
         state.sharded !== undefined && summarizeMachines(state.sharded).some(({ id, isUp }) => isUp && id === before);
       const machine = isOpen ? undefined : pickMachineToKill(state);
-      store.setState({ previewedChange: machine && { what: "dies", machine } });
+      store.getState().previewChange(machine && { what: "dies", machine });
     },
   },
   theme: {
@@ -122,7 +121,7 @@ export const VIEW_ACTIONS = {
     keepsPreview: true,
     whenPresenting: "keepsKey",
     keepsPage: true,
-    perform: ({ store }) => store.setState({ theme: store.getState().appliedTheme === "light" ? "dark" : "light" }),
+    perform: ({ store }) => store.getState().toggleTheme(),
   },
   kind: {
     name: "Replication mode…",

@@ -1,7 +1,6 @@
 /** Remembers which panels the user has opened. Lessons, presentations, iframes and shared links are excluded. */
 
 import { loadUiPreferences, saveUiPreferences, type UiPreferences } from "../../../storage/uiPreferences.ts";
-import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT } from "./breakpoints.ts";
 import { isEmbedded } from "./embedUrl.ts";
@@ -27,7 +26,7 @@ function selectPanels(state: ViewState): UiPreferences {
   const { showsProtocolMarks, isTimelineOpen, hasSingleKeyShortcuts } = state;
   return {
     all: showsProtocolMarks,
-    panel: selectLastingPanel(state).isPanelOpen,
+    panel: state.panelMode !== "closed",
     foot: isTimelineOpen,
     keys: hasSingleKeyShortcuts,
   };
@@ -36,9 +35,12 @@ function selectPanels(state: ViewState): UiPreferences {
 /** Opens the initial panels and saves later changes. Returns a function that stops saving. */
 export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "search" | "hash">): () => void {
   const { all, panel, foot, keys } = getInitialPanels(address);
-  // A link to a search or a followed item may have opened the panel already.
-  const isPanelOpen = panel || store.getState().isPanelOpen;
-  store.setState({ showsProtocolMarks: all, isPanelOpen, isTimelineOpen: foot, hasSingleKeyShortcuts: keys });
+  store.getState().restorePreferences({
+    showsProtocolMarks: all,
+    isPanelOpen: panel,
+    isTimelineOpen: foot,
+    hasSingleKeyShortcuts: keys,
+  });
   const isKept = isPlainVisit(address);
   return store.subscribe((now, before) => {
     // The choice of single-letter shortcuts is always stored.

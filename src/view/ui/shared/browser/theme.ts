@@ -1,6 +1,7 @@
 /** Applies the user's choice of light, dark or system theme. */
+
 import { useEffect } from "react";
-import type { AppliedTheme, ThemeChoice } from "../../../store/uiState.ts";
+import type { AppliedTheme, ThemeChoice } from "../../../store/preferences/preferenceState.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 
@@ -17,6 +18,6 @@ export function useTheme(): void {
   const applied = resolveTheme(choice, useMediaQuery("(prefers-color-scheme: dark)"));
   useEffect(() => {
     document.documentElement.dataset.theme = applied;
-    store.setState({ appliedTheme: applied });
+    store.getState().themeApplied(applied);
   }, [applied, store]);
 }

@@ -1,8 +1,7 @@
 /** The address names the view that is shown. Its history entry also has the views below, for a reload. */
 
-import { isWatchingDrillRun } from "../../../controllers/drillNavigation.ts";
-import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { readEntryField, writeEntry } from "../../../storage/historyEntry.ts";
+import { isWatchingDrillRun, listUserViews } from "../../../store/layout/layers.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getViewName, isMainViewName, type MainViewName } from "../../../store/views.ts";
 

@@ -26,8 +26,8 @@ export function useOverlay(close: (() => void) | undefined): void {
   useEffect(() => {
     if (!isOpen || store === undefined) return undefined;
     const overlay = () => closeNow();
-    store.setState(({ overlays }) => ({ overlays: [...overlays, overlay] }));
-    return () => store.setState(({ overlays }) => ({ overlays: overlays.filter((one) => one !== overlay) }));
+    store.getState().overlayOpened(overlay);
+    return () => store.getState().overlayClosed(overlay);
   }, [isOpen, store]);
 }
 

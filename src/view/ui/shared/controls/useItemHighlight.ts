@@ -5,11 +5,8 @@ import { useServices, useView } from "../hooks/appContext.ts";
 export function useItemHighlight(id: string) {
   const { store } = useServices();
   const isPointed = useView((state) => state.pointedItem === id);
-  const point = () => store.setState({ pointedItem: id });
-  const leave = useCallback(
-    () => store.setState(({ pointedItem }) => (pointedItem === id ? { pointedItem: undefined } : {})),
-    [store, id],
-  );
+  const point = () => store.getState().pointAtItem(id);
+  const leave = useCallback(() => store.getState().leaveItem(id), [store, id]);
   // A row that is removed under the pointer gets no event.
   useEffect(() => leave, [leave]);
   return {

@@ -1,6 +1,7 @@
 /** Tracks whether the open diagram still shows an answer for another position of the run than the clock does. */
+
 import { createStore, useStore } from "zustand";
-import type { ShownStory } from "../../../store/viewStore.ts";
+import type { ShownStory } from "../../../store/notices/noticeState.ts";
 
 /** Most answers arrive sooner, and dimming for them would only flicker. */
 export const DIM_DELAY_MS = 150;

@@ -1,16 +1,18 @@
 /** Tracks the story that is on screen, for screen reader announcements and the captions of exported images. */
+
 import { useEffect } from "react";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { isExploringLesson, isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
-import type { ShownStory, ViewState } from "../../../store/viewStore.ts";
+import type { ShownStory } from "../../../store/notices/noticeState.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices } from "./appContext.ts";
 
 /** Records this story in the view store while the component is mounted. */
 export function usePublishStory({ sentence, reason, question, warnsOfLoss }: ShownStory): void {
   const { store } = useServices();
   useEffect(() => {
-    store.setState({ shownStory: { sentence, reason, question, warnsOfLoss } });
-    return () => store.setState({ shownStory: undefined });
+    store.getState().storyShown({ sentence, reason, question, warnsOfLoss });
+    return () => store.getState().storyShown(undefined);
   }, [store, sentence, reason, question, warnsOfLoss]);
 }
 

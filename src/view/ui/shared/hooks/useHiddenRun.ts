@@ -1,21 +1,11 @@
-/** Pauses the open run while Compare or the drill hides it, and returns to the run when something there needs to be seen. */
+/** Pauses the open run while Compare or the drill hides it. */
+
 import { useEffect } from "react";
-import { isWatchingDrillRun } from "../../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { closePageViews } from "../../../controllers/viewNavigation.ts";
+import { isWatchingDrillRun } from "../../../store/layout/layers.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView } from "../../../store/views.ts";
 import type { AppServices } from "./appContext.ts";
-
-/** True if the user has just changed the run, started a lesson or asked for a setting, for example in the palette. */
-function needsStage(now: ViewState, before: ViewState): boolean {
-  // Returning to the drill's table from one of its runs also adds an undo step.
-  const isChanged =
-    now.undoRuns.at(-1) !== before.undoRuns.at(-1) &&
-    now.undoRuns.length >= before.undoRuns.length &&
-    now.undoRuns.at(-1)?.scenario?.drillResult === undefined;
-  return isChanged || now.loadingScenario !== undefined || now.settingToFocus !== before.settingToFocus;
-}
 
 /** The pages whose own run was playing when it was hidden. This outlasts a switch between the two views. */
 const interrupted = new WeakSet<AppServices>();
@@ -31,9 +21,7 @@ export function useHiddenRun(services: AppServices): void {
     };
     pause(store.getState(), false);
     const unsubscribe = store.subscribe((now, before) => {
-      if (!isPageView(now.view)) return;
-      if (needsStage(now, before)) closePageViews(services);
-      else pause(now, before.playing);
+      if (isPageView(now.view)) pause(now, before.playing);
     });
     return () => {
       unsubscribe();

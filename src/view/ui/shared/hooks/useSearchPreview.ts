@@ -12,7 +12,7 @@ import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
 import { markResults } from "../../../store/search/markedResults.ts";
 import type { ReadPrediction } from "../../../store/search/readPrediction.ts";
 import { isPreviewShown, selectSearchingClient } from "../../../store/search/searchPanel.ts";
-import type { SearchState } from "../../../store/search/searchState.ts";
+import type { SearchPanelState } from "../../../store/search/searchPanelState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useView } from "./appContext.ts";
 import { useAnsweringReplica } from "./useAnsweringReplica.ts";
@@ -40,7 +40,7 @@ function findCorrectReplica(
 
 /** The replica that serves a client, its results and lag, and a replica that would do better. */
 export function derivePreview(
-  { clientId = toClientId(1), replicaId: chosenId }: Pick<SearchState, "clientId" | "replicaId">,
+  { clientId = toClientId(1), replicaId: chosenId }: Pick<SearchPanelState, "clientId" | "replicaId">,
   comparison: SearchComparison,
   facts: ClusterContext,
 ): PreviewContext {

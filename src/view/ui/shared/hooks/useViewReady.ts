@@ -10,8 +10,8 @@ export function useWaitForView(stepKey: string | undefined): void {
   const { store } = useServices();
   useLayoutEffect(() => {
     if (stepKey === undefined) return undefined;
-    store.setState({ isAwaitingView: true });
-    const release = () => store.setState({ isAwaitingView: false });
+    store.getState().awaitSceneView();
+    const release = () => store.getState().sceneViewReady();
     const timer = setTimeout(release, VIEW_READY_TIMEOUT_MS);
     return () => {
       clearTimeout(timer);
@@ -25,6 +25,6 @@ export function useReportViewReady(isReady: boolean): void {
   const { store } = useServices();
   const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   useEffect(() => {
-    if (isReady && isAwaited) store.setState({ isAwaitingView: false });
+    if (isReady && isAwaited) store.getState().sceneViewReady();
   }, [store, isReady, isAwaited]);
 }

@@ -191,9 +191,9 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       if (hasOtherHistory(frames.latest, frame)) flushToStore();
       // A new state object makes the components select their story again.
       if (frame.controller !== undefined && storyRequest === undefined)
-        storyRequest = retryWithBackoff(controllerStories.load).then(() => store.setState({}));
+        storyRequest = retryWithBackoff(controllerStories.load).then(store.getState().storiesLoaded);
       if (frame.config.cluster.regions.length > 0 && regionRequest === undefined)
-        regionRequest = retryWithBackoff(regionStories.load).then(() => store.setState({}));
+        regionRequest = retryWithBackoff(regionStories.load).then(store.getState().storiesLoaded);
       collector.add(frame);
       const now = clock.now();
       const updatesStore =
@@ -209,7 +209,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       if (finalFrames >= FINAL_FRAMES) sleep();
     } catch (error) {
       wake();
-      reportFrameError(store, error);
+      store.getState().frameFailed(errorMessage(error));
     } finally {
       isPulling = false;
     }
@@ -254,15 +254,4 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     sleep();
     for (const unsubscribe of subscriptions) unsubscribe();
   };
-}
-
-/** Shows the error banner after the session could not return a frame. The next request may succeed. */
-function reportFrameError(store: ViewStore, error: unknown): void {
-  const { failure, virtualNow, config } = store.getState();
-  if (failure !== undefined) return;
-  const message = errorMessage(error);
-  store.setState({
-    failure: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
-    playing: false,
-  });
 }

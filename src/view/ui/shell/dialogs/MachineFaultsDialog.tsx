@@ -6,7 +6,7 @@ import { inMillis, LIMITS } from "../../../../model/protocol/config/limits.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { selectClusterKindText } from "../../../store/clusterKindText.ts";
-import type { ReplicaSummary } from "../../../store/viewStore.ts";
+import type { ReplicaSummary } from "../../../store/runState.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";

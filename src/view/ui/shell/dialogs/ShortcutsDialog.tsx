@@ -54,7 +54,7 @@ export function ShortcutsDialog() {
         label="Single-key shortcuts"
         note="Turn these off if you use speech input or often press keys by accident."
         on={hasSingleKeyShortcuts}
-        onChange={(on) => store.setState({ hasSingleKeyShortcuts: on })}
+        onChange={(on) => store.getState().allowSingleKeyShortcuts(on)}
       />
       <div className="columns rows gap-4">
         {sections.map(({ group, rows }) => (

@@ -1,4 +1,5 @@
 /** The About dialog, the seed dialog, and the confirmation for changes that need a new run. */
+
 import { useId } from "react";
 import { useShallow } from "zustand/react/shallow";
 import {
@@ -8,9 +9,9 @@ import {
 } from "../../../controllers/membership/membershipMenu.ts";
 import { confirmNewRun, startRun } from "../../../controllers/runLifecycle.ts";
 import { formatReplicaCount } from "../../../narration/storyPhrases.ts";
+import type { RunProposal } from "../../../store/layout/dialogs.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
-import type { RunProposal } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -9,15 +9,14 @@ import { isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
 import { isComputingRun } from "../../../narration/selectStory.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
-import { withViews } from "../../../store/openViews.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import type { ViewState } from "../../../store/viewStore.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import { useTheme } from "../../shared/browser/theme.ts";
 import { useFocusRecovery } from "../../shared/browser/useFocusRecovery.ts";
+import { useViewport } from "../../shared/browser/useViewport.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import LessonPlayer from "../../teaching/lessons/LessonPlayer.tsx";
 import PuzzlePanel from "../../teaching/puzzle/PuzzlePanel.tsx";
@@ -33,36 +32,12 @@ import { RandomFaultsBadge } from "../notices/RandomFaultsBadge.tsx";
 import { SidePanel } from "../panels/SidePanel.tsx";
 import { HealButton } from "./HealButton.tsx";
 import "./embed.css";
-import { getViewName, VIEWS } from "../../../store/views.ts";
 import { toFullPageUrl } from "../../shared/browser/embedUrl.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import ShardGrid from "../../views/cluster/shards/ShardGrid.tsx";
 import { BackToShards, ShardHeadline } from "../../views/cluster/shards/ShardNarration.tsx";
 import ShardMap from "../../views/map/shardMap/ShardMap.tsx";
 import { installEmbeddedInput } from "./embeddedInput.ts";
-
-/** A history is of no use without reads and writes, so its Write panel takes the place of the story. */
-function showsWritePanel({ isPanelOpen, panel, view }: ViewState): boolean {
-  return isPanelOpen && panel === "write" && view === "history";
-}
-
-/** Allows only the stage, the diagrams and the map. Opening anything else shows a notice that points to the full app. */
-function useBlockPanels({ store }: AppServices): void {
-  useEffect(() => {
-    const block = (state: ViewState, before: ViewState = state): void => {
-      const { isPanelOpen, view, notify } = state;
-      if (showsWritePanel(state) || (!isPanelOpen && VIEWS[getViewName(view)].fitsEmbed)) return;
-      store.setState({ isPanelOpen: false, ...withViews([]) });
-      if (showsWritePanel(before) && view === "stage") return;
-      notify(
-        `${view === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
-      );
-    };
-    // The address may have opened a view already.
-    block(store.getState());
-    return store.subscribe(block);
-  }, [store]);
-}
 
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
 function PlayButton() {
@@ -96,7 +71,8 @@ export default function EmbeddedApp() {
     (state) => selectLessonProgress(state) !== undefined || state.loadingScenario?.lesson !== undefined,
   );
   const isPuzzle = useView(isPuzzleOpen);
-  const isWriting = useView(showsWritePanel);
+  // A history is of no use without reads and writes, so its Write panel takes the place of the story.
+  const isWriting = useView(({ layout }) => layout.sidePanel === "write");
   const isMap = useView(({ view }) => view === "map");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const isOfShards = useView(isShardOverview);
@@ -104,7 +80,7 @@ export default function EmbeddedApp() {
   const [whole] = useState(() => toFullPageUrl(location.href));
   useTheme();
   useFocusRecovery([isMap, isOfShards, isWriting].join());
-  useBlockPanels(services);
+  useViewport();
   useEffect(() => installEmbeddedInput(services), [services]);
   return (
     <div className="embed rows gap-0">

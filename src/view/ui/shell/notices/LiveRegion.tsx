@@ -10,7 +10,6 @@ import { describeEvent, getEventImportance } from "../../../narration/events/eve
 import { getEventContext } from "../../../store/clusterKind.ts";
 import { hasLessonText } from "../../../store/lessons/lessonText.ts";
 import type { RunState } from "../../../store/runState.ts";
-import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
@@ -91,7 +90,7 @@ function getStoryText(state: ViewState): string {
 
 /** The shard overview has no event list. */
 function isEventListOpen(state: ViewState): boolean {
-  return state.isPanelOpen && state.panel === "events" && !isShardOverview(state);
+  return state.layout.sidePanel === "events";
 }
 
 /** The invisible element with announcements for screen readers. */

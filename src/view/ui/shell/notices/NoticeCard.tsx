@@ -1,8 +1,9 @@
 /** A short notification beside the stage. It dismisses itself unless it is sticky, hovered or focused. */
+
 import { X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { endScript, redoRun, undoRun } from "../../../controllers/runLifecycle.ts";
-import { NOTICE_DURATION_MS, type Notice } from "../../../store/uiState.ts";
+import { NOTICE_DURATION_MS, type Notice } from "../../../store/notices/noticeState.ts";
 import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";

@@ -12,7 +12,7 @@ export function ScenarioCard() {
   const scenario = useView((state) => (state.isScenarioCardHidden ? undefined : state.scenario));
   const [isOpen, setOpen] = useState(false);
   if (scenario === undefined) return null;
-  const hide = () => services.store.setState({ isScenarioCardHidden: true });
+  const hide = () => services.store.getState().hideScenarioCard();
   return (
     <aside className="card scenario-card rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
       <div className="row apart">

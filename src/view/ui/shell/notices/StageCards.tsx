@@ -1,4 +1,4 @@
-import { isWatchingDrillRun } from "../../../controllers/drillNavigation.ts";
+import { isWatchingDrillRun } from "../../../store/layout/layers.ts";
 import { hasLessonText } from "../../../store/lessons/lessonText.ts";
 import { isPageView } from "../../../store/views.ts";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";

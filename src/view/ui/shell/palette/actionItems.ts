@@ -4,7 +4,6 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { buildClusterMembershipItems } from "../../../controllers/membership/membershipMenu.ts";
-import { showSearchPair } from "../../../controllers/viewNavigation.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { canRemoveMachine } from "../../../narration/shards/rebalancePlan.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
@@ -67,7 +66,7 @@ export function buildSearchPairItem(state: ViewState): PaletteItem {
         : isLessonOpen(state)
           ? "Leave the lesson first."
           : undefined,
-    perform: (services) => pair && showSearchPair(services, pair),
+    perform: ({ store }) => pair && store.getState().openMapPair(pair),
   };
 }
 

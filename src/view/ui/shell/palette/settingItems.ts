@@ -126,6 +126,6 @@ export function buildSettingItems(state: ViewState): readonly PaletteItem[] {
     description,
     synonyms,
     unavailable: getUnavailableReason(needs, state),
-    perform: ({ store }) => store.setState({ panel: "settings", isPanelOpen: true, settingToFocus: title }),
+    perform: ({ store }) => store.getState().openSetting(title),
   }));
 }

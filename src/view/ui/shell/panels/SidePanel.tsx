@@ -1,10 +1,10 @@
 /** The frame of the panels, which is left of the picture or, on a phone, below it. */
+
 import { ArrowLeft, ChevronDown, Maximize2, Minimize2, X } from "lucide-react";
 import { type ComponentType, type FocusEvent, type ReactNode, useLayoutEffect, useRef, useState } from "react";
-import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { selectInspected } from "../../../store/inspection/inspectorPanel.ts";
+import type { PanelName } from "../../../store/layout/layoutState.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import type { PanelName } from "../../../store/uiState.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
@@ -30,14 +30,13 @@ const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body
 
 export function SidePanel(): ReactNode {
   const { store } = useServices();
-  const { title, Body } =
-    PANELS[useView((state) => (isShardOverview(state) ? "search" : selectLastingPanel(state).panel))];
-  const isPartition = useView(isPartitionPanelOpen);
+  const { title, Body } = PANELS[useView((state) => (isShardOverview(state) ? "search" : state.panel))];
+  const isPartition = useView(({ panelCover }) => panelCover?.kind === "partitionForm");
   const inspected = useView(selectInspected);
   const isCovered = isPartition || inspected !== undefined;
-  const isOpen = useView((state) => state.isPanelOpen);
-  const returnsToPanel = useView(({ coveredPanel }) => coveredPanel.isPanelOpen) && inspected !== undefined;
-  const close = (): void => (isCovered ? store.setState(selectLastingPanel) : store.getState().closePanel());
+  const isOpen = useView(({ layout }) => layout.sidePanel !== undefined);
+  const returnsToPanel = useView(({ panelMode }) => panelMode !== "closed") && inspected !== undefined;
+  const close = (): void => (isCovered ? store.getState().uncoverPanel() : store.getState().closePanel());
   const [isEnlarged, setEnlarged] = useState(false);
   if (isEnlarged && !isOpen) setEnlarged(false);
   const side = useRef<HTMLElement>(null);

@@ -10,18 +10,18 @@ import type { LinkResult, RunContent } from "../../../../data/link/runContent.ts
 import { parseRunDocument } from "../../../../data/link/runDocument.ts";
 import { contentFromLink } from "../../../../data/link/sharing.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { playLesson, resumeOpenLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { RunStorage } from "../../../storage/runStorage.ts";
 import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../../storage/tabId.ts";
+import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { listParamsExceptView } from "../../shared/browser/viewAddress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import type { LoadedLesson } from "../../teaching/lessons/builtInLessons.ts";
 import { followLecture, restoreFollowedLecture } from "../../teaching/lessons/followedLecture.ts";
-import { playLesson, resumeOpenLesson } from "../../teaching/lessons/lessonPlayback.ts";
 import { deserializeLesson } from "../../teaching/lessons/lessonSerialization.ts";
 import { resumePresenting } from "../../teaching/presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../../teaching/presenter/savedLecture.ts";
@@ -175,7 +175,7 @@ async function goOnWith(services: AppServices, first: InitialRun): Promise<boole
   }
   const { run, notice, warning } = first.asked;
   if (!(await session.open(run.inputs, run.at))) return false;
-  store.setState({ scenario: run.scenario, isScenarioCardHidden: false });
+  store.getState().openScenario(run.scenario);
   if (run.scenario !== undefined) await session.setPlaybackRate(run.scenario.speed);
   if (isPuzzleOpen(store.getState())) return true;
   await session.play();

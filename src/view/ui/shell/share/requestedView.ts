@@ -1,6 +1,5 @@
 import { dropFragment } from "../../../storage/historyEntry.ts";
 import { loadShownDrill, saveShownDrill } from "../../../storage/shownDrill.ts";
-import { withViewOnTop, withViews } from "../../../store/openViews.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getViewName, type MainViewName, VIEW_NAMES, VIEWS } from "../../../store/views.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
@@ -19,7 +18,7 @@ export function openDrillLink({ store }: AppServices): void {
   const drillLink = location.hash.slice(1);
   saveShownDrill(drillLink);
   dropFragment();
-  store.setState((state) => ({ ...withViewOnTop("drill", state), drillLink }));
+  store.getState().openDrillLink(drillLink);
 }
 
 /** The views to open, the oldest first, or the problem with the address. Undefined leaves the choice to the run. */
@@ -42,12 +41,7 @@ function whyNotOpened(view: MainViewName, state: ViewState): string | undefined 
 function showRequestedViews({ store }: AppServices, views: readonly MainViewName[]): void {
   const state = store.getState();
   const problems = views.map((view) => whyNotOpened(view, state));
-  store.setState(
-    withViews(
-      views.filter((_, index) => problems[index] === undefined),
-      state,
-    ),
-  );
+  state.replaceViews(views.filter((_, index) => problems[index] === undefined));
   const problem = problems.at(-1);
   if (problem !== undefined) state.notifyUntilDismissed(problem);
 }
@@ -57,10 +51,9 @@ function requestViews(services: AppServices, requestedViews: readonly MainViewNa
   const { store } = services;
   const hasDrill = requestedViews.includes("drill") && !isEmbedded();
   const drillLink = hasDrill ? loadShownDrill() : undefined;
-  store.setState({ requestedViews, drillLink });
+  store.getState().addressRead(requestedViews, drillLink);
   if (hasDrill && isDrillLink(location.hash)) openDrillLink(services);
-  else if (drillLink !== undefined && requestedViews.at(-1) === "drill")
-    store.setState((state) => withViews(requestedViews, state));
+  else if (drillLink !== undefined && requestedViews.at(-1) === "drill") store.getState().replaceViews(requestedViews);
 }
 
 /** Opens the page's first run with `openRun`, and the requested view on it. Call this before the page mounts. */
@@ -81,7 +74,7 @@ export async function openWithRequestedView(services: AppServices, openRun: () =
     } else if (requestedViews.length > 0 && scenario?.puzzle === undefined)
       showRequestedViews(services, requestedViews);
   } finally {
-    store.setState({ requestedViews: undefined });
+    store.getState().firstRunOpened();
   }
   // Remove a view that was refused. A frame keeps it for "Open full page".
   if (!isEmbedded()) writeViewAddress(listAddressedViews(store.getState()));

@@ -13,17 +13,15 @@ import {
 } from "../../../../model/protocol/session.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
 import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
+import { resumeOpenLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
-import { updateSearch } from "../../../controllers/search/search.ts";
-import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";
-import { withViews } from "../../../store/openViews.ts";
+import { PANEL_NAMES } from "../../../store/layout/layoutState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { FIRST_BRANCH } from "../../../store/timeline/branch.ts";
-import { type LoadedScenario, PANEL_NAMES } from "../../../store/uiState.ts";
 import { isMainViewName } from "../../../store/views.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { resumeOpenLesson } from "../../teaching/lessons/lessonPlayback.ts";
 import { restoreSavedLesson } from "../../teaching/lessons/savedProgress.ts";
 import { deserializePuzzle } from "../../teaching/puzzle/puzzleLoading.ts";
 import { captureSelection, restoreSelection } from "./viewSelection.ts";
@@ -68,7 +66,7 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
   const { inputs, at } = await session.inputs();
   const frame = frames.own;
   const { playing, playbackRate, scenario, view, searchK, branches, currentBranch } = store.getState();
-  const { panel } = selectLastingPanel(store.getState());
+  const { panel } = store.getState();
   const selected = captureSelection(store.getState());
   const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
   return {
@@ -168,7 +166,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   // A lesson controls how far its own run plays.
   if (kept?.left !== undefined) await resumeOpenLesson(services, kept.scenario, kept.left);
   else {
-    if (kept !== undefined) store.setState({ scenario: kept.scenario });
+    if (kept !== undefined) store.getState().openScenario(kept.scenario);
     await (content.playing && content.puzzle === undefined ? session.play() : session.pause());
   }
   if (place.hash === undefined) return { isOpen: true, hash: "unknown" };
@@ -189,24 +187,18 @@ async function restoreView(
   const state = store.getState();
   // The tab's run may be restored behind the drill's table.
   if (state.requestedViews !== undefined || (!isNew && isDrillShown(state))) return;
-  store.setState(withViews(whyViewUnavailable(state, view) === undefined ? [view] : [], state));
+  state.replaceViews(whyViewUnavailable(state, view) === undefined ? [view] : []);
 }
 
 /** Restores the UI state saved with a run: its branches, scenario and panel. */
 function restoreViewState({ store }: AppServices, content: RunContent): void {
-  const { lastBranchId, adoptBranches, clearTemporaryNotice } = store.getState();
-  const id = lastBranchId + 1;
-  const branches = content.branches.map((branch, place) => ({ id: id + 1 + place, ...branch }));
-  adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name, modeSwitch: content.modeSwitch });
-  clearTemporaryNotice();
-  const isResultPage = content.panel === RESULT_PAGE_NAME;
-  const panel = isResultPage ? "search" : PANEL_NAMES.find((known) => known === content.panel);
-  if (isResultPage) updateSearch({ store }, { page: "item" });
-  store.setState({
+  const opensResultPage = content.panel === RESULT_PAGE_NAME;
+  store.getState().runRestored({
     scenario: deserializePuzzle(content) ?? findBuiltInScenario(content.lesson),
-    isScenarioCardHidden: false,
-    shownViolation: undefined,
-    ...(panel === undefined ? {} : { panel }),
+    currentBranch: { name: content.branch ?? FIRST_BRANCH.name, modeSwitch: content.modeSwitch },
+    branches: content.branches,
+    panel: opensResultPage ? "search" : PANEL_NAMES.find((name) => name === content.panel),
+    opensResultPage,
     searchK: content.neighbours,
   });
 }

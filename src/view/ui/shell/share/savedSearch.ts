@@ -1,4 +1,5 @@
 /** Captures the query and the search panel for a link or an autosave, and restores them without sending a search. */
+
 import { clientId, replicaId } from "../../../../base/ids.ts";
 import { getLoadedDataset } from "../../../../data/datasets/loadedDatasets.ts";
 import { toFirstModelVector } from "../../../../data/embeddings/firstModelVector.ts";
@@ -6,18 +7,12 @@ import { MAX_SAVED_QUERY_LENGTH, type SavedSearch } from "../../../../data/link/
 import { decodeVectorBase64, encodeVectorBase64 } from "../../../../data/scenarios/parsing/valueCodecs.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../../../model/protocol/replication/replicaContents.ts";
-import {
-  setDefaultQuery,
-  setQuery,
-  setTextQuery,
-  showSearch,
-  updateSearch,
-} from "../../../controllers/search/search.ts";
+import { setDefaultQuery, setTextQuery } from "../../../controllers/search/search.ts";
 import { createVectorQuery, selectDataset } from "../../../controllers/search/searchQueries.ts";
-import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { isSearchOpen, selectMarkedResult } from "../../../store/search/searchPanel.ts";
-import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
+import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState.ts";
+import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -44,7 +39,9 @@ export function captureSearch(state: ViewState): SavedSearch | undefined {
   const isOnMap = view === "map" && label !== "";
   // Without its lesson, the panel would show the results and marks that the lesson withholds.
   if (selectLessonProgress(state) !== undefined) return isOnMap ? asked : undefined;
-  const page = isSearchOpen({ ...state, ...selectLastingPanel(state) }) ? search.page : undefined;
+  // A link keeps the search even while something hides its panel.
+  const isOpen = state.panelMode !== "closed" && (state.panel === "search" || isShardOverview(state));
+  const page = isOpen ? search.page : undefined;
   if (page === undefined && !isOnMap && (isExample || label === "")) return undefined;
   return {
     ...asked,
@@ -76,24 +73,23 @@ async function restoreTextQuery(services: AppServices, { text, vector }: SavedSe
   if (!needsModel(services.store.getState())) return setTextQuery(services, text);
   const values = decodeVectorBase64(vector ?? "");
   const isUsable = Math.abs(Math.hypot(...values) - 1) < MAX_NORM_ERROR;
-  setQuery(services, { ...EMPTY_QUERY, text, label: text.trim(), vector: isUsable ? values : undefined });
+  services.store
+    .getState()
+    .chooseQuery({ ...EMPTY_QUERY, text, label: text.trim(), vector: isUsable ? values : undefined });
 }
 
 /** The panel ignores a replica or a client that the run does not have. */
 export async function restoreSearch(services: AppServices, saved: SavedSearch): Promise<void> {
   const { store, session } = services;
   const { similarTo, page, result, marked, replica, client } = saved;
-  setQuery(services, similarTo === undefined ? EMPTY_QUERY : await findSimilarQuery(services, similarTo));
+  store.getState().chooseQuery(similarTo === undefined ? EMPTY_QUERY : await findSimilarQuery(services, similarTo));
   if (similarTo === undefined) await restoreTextQuery(services, saved);
-  const item = result === undefined ? undefined : (await session.ask("items")).find(({ id }) => id === result);
-  updateSearch(services, {
+  const item = result === undefined ? undefined : await session.ask("item", result);
+  const source = {
     replicaId: replica ? replicaId(replica) : undefined,
     clientId: client ? clientId(client) : undefined,
-    item,
-  });
+  };
+  store.getState().restoreSearch({ ...source, item }, marked);
   // An iframe has no side panel.
-  if (page !== undefined && !isEmbedded()) showSearch(services, item?.id === result ? { page } : {});
-  store.setState(({ query }) => ({
-    mapMark: marked === undefined ? undefined : { itemId: marked, query: query.vector },
-  }));
+  if (page !== undefined && !isEmbedded()) store.getState().showSearch(item?.id === result ? { page } : {});
 }

@@ -4,7 +4,7 @@ import { linkFragment } from "../../../../data/link/link.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import type { GuidedLesson } from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { isLoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { isReachableByOthers } from "../../shared/browser/pageUrl.ts";
 import { loadBuiltInLesson } from "../../teaching/lessons/builtInLessons.ts";

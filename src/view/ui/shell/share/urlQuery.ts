@@ -8,15 +8,16 @@ import { findSuggestedLecture, suggestedLectures } from "../../../../data/lesson
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import { firstPageRun as usualConfig } from "../../../../model/protocol/config/defaults.ts";
 import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
+import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { startLesson, startRun } from "../../../controllers/runLifecycle.ts";
+import type { LoadedLesson, LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { createRunInputs, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
-import type { LoadedScenario, SavedRun } from "../../../store/uiState.ts";
+import type { SavedRun } from "../../../store/timeline/undoState.ts";
 import { loadWordVectorsIfNeeded, parseScenarioRun } from "../../files/scenarios/scenarioFiles.ts";
 import { parseSameOriginUrl } from "../../shared/browser/pageUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { type LoadedLesson, loadBuiltInLesson } from "../../teaching/lessons/builtInLessons.ts";
+import { loadBuiltInLesson } from "../../teaching/lessons/builtInLessons.ts";
 import { followLecture } from "../../teaching/lessons/followedLecture.ts";
-import { playLesson } from "../../teaching/lessons/lessonPlayback.ts";
 import { openScenario } from "../../teaching/lessons/openScenario.ts";
 import { loadBuiltInPuzzle, SOLVED_PARAM, withFriendScore } from "../../teaching/puzzle/puzzleLoading.ts";
 

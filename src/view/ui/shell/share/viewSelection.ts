@@ -5,6 +5,7 @@ import type { SavedSearch, SavedSelection } from "../../../../data/link/savedSel
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
+import type { RestoredSelection } from "../../../store/selection/selectionActions.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { MainViewName } from "../../../store/views.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
@@ -46,15 +47,9 @@ function captureWhy({ why }: ViewState): SavedSelection["why"] {
   return subject;
 }
 
-function captureFollowing({ isFollowing, chosenItem, chosenClient, clients }: ViewState): SavedSelection {
+function captureFollowing({ layout, chosenItem, chosenClient, clients }: ViewState): SavedSelection {
   const client = clients.findIndex(({ clientId }) => clientId === chosenClient) + 1;
-  return isFollowing ? { followed: chosenItem, ...(client > 0 && { client }) } : {};
-}
-
-/** An item is followed only while the side panel is open, and an iframe has no side panel. */
-function restoreFollowing({ followed, client = 1 }: SavedSelection, { clients }: ViewState): Partial<ViewState> {
-  if (followed === undefined || isEmbedded()) return { isFollowing: false };
-  return { chosenItem: followed, chosenClient: clients[client - 1]?.clientId, isFollowing: true, isPanelOpen: true };
+  return layout.isFollowing ? { followed: chosenItem, ...(client > 0 && { client }) } : {};
 }
 
 /** Undefined if nothing is selected. */
@@ -77,7 +72,7 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
   return Object.values(saved).some((value) => value !== undefined) ? saved : undefined;
 }
 
-/** Call this once the store has the run's first frame, which clears every selection, and before `picture` opens. */
+/** Call this once the store has the run's first frame, which clears every selection, and before `view` opens. */
 export async function restoreSelection(
   services: AppServices,
   view: MainViewName,
@@ -89,19 +84,23 @@ export async function restoreSelection(
   store.getState().showShard(hasShard ? saved.shard : undefined);
   const search = readSearch(view, saved);
   if (search !== undefined) await restoreSearch(services, search);
-  const { spacetime, why } = saved;
+  const { spacetime, why, followed, client = 1 } = saved;
   const [replicaId, one, other] = [saved.replica, ...(saved.pair ?? [])].map(
     (id) => replicas.find((replica) => replica.replicaId === id)?.replicaId,
   );
   const mapPair: ReplicaPair | undefined = one && other && one !== other ? [one, other] : undefined;
-  store.setState((state) => ({
+  const state = store.getState();
+  // An item is followed only while the side panel is open, and an iframe has no side panel.
+  const isFollowing = followed !== undefined && !isEmbedded();
+  const selection: RestoredSelection = {
     spacetimeSelection: spacetime && { ...spacetime, at: micros(spacetime.at) },
     why: why && { ...why, at: micros(why.at) },
     compareChoices: restoreChoices(saved, state),
     ...(view === "history" && { chosenItem: saved.item }),
-    ...restoreFollowing(saved, state),
+    ...(isFollowing && { chosenItem: followed, chosenClient: state.clients[client - 1]?.clientId }),
     ...(view === "map"
       ? { mapReplica: replicaId, mapPair }
       : { selection: replicaId && { kind: "replica", replicaId } }),
-  }));
+  };
+  state.restoreSelection(selection, isFollowing);
 }

@@ -94,7 +94,7 @@ export function Clock() {
   const [answered, setAnswered] = useState(requests);
   const isTyped = requests !== answered;
   const { store } = useServices();
-  const open = () => store.setState({ clockFocusRequests: requests + 1 });
+  const open = () => store.getState().askForTime();
   return (
     <div className="time-clock-box relative">
       {isTyped ? <TimeInput onClose={() => setAnswered(requests)} /> : <RunningClock />}

@@ -20,7 +20,7 @@ export function PlayButton() {
 /** Shown while paused, in reserved space. A lesson pauses by itself, so there they also need the expanded timeline. */
 export function StepButtons() {
   const isShown = useView(
-    (state) => state.runId !== 0 && !state.playing && (state.isTimelineOpen || !isLessonOpen(state)),
+    (state) => state.runId !== 0 && !state.playing && (state.layout.isTimelineExpanded || !isLessonOpen(state)),
   );
   return (
     <div className="foot-steps row gap-0 fixed">
@@ -42,7 +42,7 @@ export function StepButtons() {
 export function NowButton({ axis }: { readonly axis: AxisStore }) {
   const { isAllowed: isPast, perform } = useAction("backToNow");
   const isFollowing = useStore(axis, (state) => state.view.isFollowing);
-  const isOffered = useView((state) => state.isTimelineOpen || !isLessonOpen(state));
+  const isOffered = useView((state) => state.layout.isTimelineExpanded || !isLessonOpen(state));
   if (!isOffered || (isFollowing && !isPast)) return null;
   const toNow = () => {
     axis.getState().follow();

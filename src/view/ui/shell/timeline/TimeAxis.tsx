@@ -42,7 +42,7 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
   const services = useServices();
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
-  const hasLag = useView((state) => state.isTimelineOpen || state.furthest.lag >= MIN_NOTICEABLE_LAG_MICROS);
+  const hasLag = useView((state) => state.layout.isTimelineExpanded || state.furthest.lag >= MIN_NOTICEABLE_LAG_MICROS);
   const isOfShards = useView((state) => state.allShards !== undefined);
   const root = useRef<HTMLDivElement>(null);
   const growth = useUiScale(root);

@@ -23,7 +23,6 @@ import { NowButton, PlayButton, StepButtons } from "./PlaybackButtons.tsx";
 import { SearchButton } from "./SearchButton.tsx";
 import { SpeedPresets, SpeedSelect } from "./SpeedControls.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
-import { usePhoneTimeline } from "./usePhoneTimeline.ts";
 import { WriteButton } from "./WriteButton.tsx";
 
 /** Consecutive samples below 100% that count as a drop in recall. Isolated ones occur in any run. */
@@ -66,7 +65,7 @@ function TimelineToggle({ isOpen }: { readonly isOpen: boolean }) {
       Icon={isOpen ? ChevronDown : ChevronUp}
       aria-expanded={isOpen}
       title={isOpen ? "Collapse the timeline" : "Expand the timeline"}
-      onClick={() => store.setState({ isTimelineOpen: !isOpen })}
+      onClick={() => store.getState().toggleTimeline()}
     />
   );
 }
@@ -120,11 +119,10 @@ export function TimePanel() {
     [axis, scenario],
   );
   useRecallLane(axis);
-  const isOpen = useView((state) => state.isTimelineOpen);
+  const isOpen = useView((state) => state.layout.isTimelineExpanded);
   const isSpacious = !useMediaQuery(SINGLE_ROW_VIEWPORT);
   const isNarrow = useMediaQuery(NARROW_VIEWPORT);
   const size = useAxisSize(isOpen, isSpacious);
-  usePhoneTimeline(isNarrow);
   return (
     <>
       {size === undefined ? <PastNotice /> : null}

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { selectPanel } from "../../../store/search/searchPanel.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -9,7 +8,7 @@ import { useView } from "../../shared/hooks/appContext.ts";
 /** Toggles the Write panel. It is disabled while a lesson follows its script. */
 export function WriteButton(): ReactNode {
   const { isAllowed, perform } = useAction("write");
-  const isOpen = useView((state) => state.isPanelOpen && selectPanel(state) === "write");
+  const isOpen = useView(({ layout }) => layout.sidePanel === "write");
   const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
   const close = useView((state) => state.closePanel);
   return (

@@ -1,10 +1,11 @@
 /** The input shared by all of the timeline's paint functions. */
+
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type { LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
 import type { AxisRows } from "../../../layout/timeline/timelineRows.ts";
 import type { TimeWindow } from "../../../layout/timeline/timeWindow.ts";
-import type { LaneSeries } from "../../../store/viewStore.ts";
+import type { LaneSeries } from "../../../store/runState.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import type { OutageBars } from "../../drawing/timeAxis/outageBars.ts";
 

@@ -236,13 +236,13 @@ export class AxisView {
     const { window, width, now, playhead } = place;
     const playheadX = timeToX(window, width, playhead);
     this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
-    const { travelled, allShards, isTimelineOpen, showsProtocolMarks } = this.#state;
+    const { travelled, allShards, layout, showsProtocolMarks } = this.#state;
     const marks = selectTimelineMarks(this.#state);
     const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
     const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
     // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
-    const shown = isTimelineOpen || showsProtocolMarks ? marks : omitMinorMarks(marks);
+    const shown = layout.isTimelineExpanded || showsProtocolMarks ? marks : omitMinorMarks(marks);
     this.#marks.draw({ marks: shown, window, width, row: rows.marks, target, fact });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
     setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);

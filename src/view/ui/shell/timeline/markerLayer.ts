@@ -9,7 +9,7 @@ import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../../layout/timeline/timeWindow.ts";
 import { withShownNames } from "../../../names/shownNames.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
-import type { LaneMark } from "../../../store/viewStore.ts";
+import type { LaneMark } from "../../../store/runState.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { MARKER_LABELS, MARKER_SHAPES } from "./markerShapes.ts";
 

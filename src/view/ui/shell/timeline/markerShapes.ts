@@ -1,5 +1,6 @@
 /** Icons for the timeline's event markers, each about 12 CSS pixels wide and centred on the origin. */
-import type { MarkKind } from "../../../store/viewStore.ts";
+
+import type { MarkKind } from "../../../store/runState.ts";
 
 /** A shape as SVG paths, which are filled or drawn as lines. */
 interface MarkShape {

@@ -2,10 +2,11 @@
  * Draws the timeline on its canvas: leaders, lanes, and the scale. Everything that has a name for screen readers or can
  * have the focus is an HTML element instead.
  */
+
 import { indicesBetween } from "../../../layout/timeline/laneScales.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
-import type { MarkKind } from "../../../store/viewStore.ts";
+import type { MarkKind } from "../../../store/runState.ts";
 import { hintsLane, lagLane, queueLane } from "./areaLanes.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { type CachedLane, withRowClip } from "./cachedLane.ts";

@@ -9,7 +9,6 @@ import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { type Failover, setFailover } from "../../../controllers/controller/failoverSettings.ts";
-import { resetWhatIfValues } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
@@ -182,7 +181,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
   }, [isOpen, early]);
   // Close any what-if preview, because the popup shows and changes the real run.
   useEffect(() => {
-    if (isOpen) resetWhatIfValues(services);
+    if (isOpen) services.store.getState().resetWhatIf();
   }, [services, isOpen]);
   // A step of N can ask for confirmation in a dialog.
   const hasDialog = useView(({ dialog }) => dialog?.kind === "newRun");

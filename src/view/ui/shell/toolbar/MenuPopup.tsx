@@ -1,4 +1,5 @@
 /** The main menu. Sharing, views and lessons come first, and everything else is grouped in submenus. */
+
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
@@ -7,7 +8,7 @@ import {
   selectMembershipMenuState,
 } from "../../../controllers/membership/membershipMenu.ts";
 import { isAwaitingGuess } from "../../../store/lessons/lessonProgress.ts";
-import type { ThemeChoice } from "../../../store/uiState.ts";
+import type { ThemeChoice } from "../../../store/preferences/preferenceState.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
@@ -25,7 +26,7 @@ function ThemeItems() {
   const { store } = useServices();
   const theme = useView((state) => state.theme);
   return (
-    <Menu.RadioGroup value={theme} onValueChange={(chosen: ThemeChoice) => store.setState({ theme: chosen })}>
+    <Menu.RadioGroup value={theme} onValueChange={(chosen: ThemeChoice) => store.getState().chooseTheme(chosen)}>
       {themes.map(({ value, label }) => (
         <Menu.RadioItem key={value} className="menu-item" value={value} closeOnClick>
           {label}
@@ -55,7 +56,7 @@ function SingleKeysItem() {
   const { store } = useServices();
   const hasSingleKeyShortcuts = useView((state) => state.hasSingleKeyShortcuts);
   return (
-    <CheckItem checked={hasSingleKeyShortcuts} onChange={(on) => store.setState({ hasSingleKeyShortcuts: on })}>
+    <CheckItem checked={hasSingleKeyShortcuts} onChange={(on) => store.getState().allowSingleKeyShortcuts(on)}>
       Single-key shortcuts
     </CheckItem>
   );

@@ -1,6 +1,6 @@
 import { countFailures } from "../../../../model/protocol/requests/requests.ts";
+import type { WriteListName } from "../../../store/layout/dialogs.ts";
 import { selectWriteFailures } from "../../../store/requests/failedRequests.ts";
-import type { WriteListName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { selectLossFigures } from "../../../store/writes/lostWrites.ts";
 

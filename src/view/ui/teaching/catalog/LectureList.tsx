@@ -23,7 +23,7 @@ function LectureItem({ lecture }: { readonly lecture: SuggestedLecture }): React
   };
   const present = (): void => {
     startAt(lessons[0]);
-    services.store.setState({ isPresenting: true });
+    services.store.getState().startPresenting();
   };
   return (
     <li className="catalog-lecture line-above">

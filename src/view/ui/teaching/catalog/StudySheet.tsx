@@ -1,10 +1,11 @@
 /** A printable summary of all lessons. It never appears on screen, because it gives away their answers. */
+import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 import "./studySheet.css";
 import { useMemo } from "react";
 import { createPortal } from "react-dom";
 import { type CatalogPart, catalogParts } from "../../../../data/lessons/catalog.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
-import { type LoadedLesson, loadBuiltInLessons } from "../lessons/builtInLessons.ts";
+import { loadBuiltInLessons } from "../lessons/builtInLessons.ts";
 
 /** Formulas by lesson name. The sheet's introduction defines N, W and R. */
 const FORMULAS: Readonly<Record<string, string>> = {

@@ -33,7 +33,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
   };
   const remove = (id: string) => {
     deleteStoredLesson(id);
-    if (services.store.getState().lessonDraft?.id === id) services.store.setState({ lessonDraft: undefined });
+    if (services.store.getState().lessonDraft?.id === id) services.store.getState().closeDraft();
     setKept(loadStoredLessons());
   };
   const matches = kept

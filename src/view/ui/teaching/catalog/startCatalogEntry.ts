@@ -2,7 +2,7 @@ import type { CatalogEntry } from "../../../../data/lessons/catalog.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { followLecture } from "../lessons/followedLecture.ts";
 import { openLessonByName } from "../lessons/lessonNavigation.ts";
@@ -19,7 +19,7 @@ export function startCatalogEntry(
   { kind, name, title }: CatalogEntry,
   isPresenting = false,
 ): void {
-  const presentIfAsked = () => isPresenting && services.store.setState({ isPresenting });
+  const presentIfAsked = () => isPresenting && services.store.getState().startPresenting();
   if (kind === "lesson") {
     followLecture(services, undefined);
     openLessonByName(services, name);

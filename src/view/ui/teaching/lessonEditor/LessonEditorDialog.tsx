@@ -160,7 +160,7 @@ function Editor({ lesson, onChange }: LessonProps) {
   const scene = scenes[place];
   const begin = () => {
     close();
-    services.store.setState({ lessonDraft: undefined });
+    services.store.getState().closeDraft();
     services.store.getState().notify(`“${lesson.title}” is saved in Lessons. Your next scene will start a new lesson.`);
   };
   const failed = problem === undefined ? [] : [`The answers could not be computed: ${problem}`];
@@ -222,5 +222,5 @@ export default function LessonEditorDialog({ first }: LessonEditorDialogProps) {
     });
   }, [services, store, first]);
   if (lesson === undefined || first !== undefined) return null;
-  return <Editor lesson={lesson} onChange={(lessonDraft) => store.setState({ lessonDraft })} />;
+  return <Editor lesson={lesson} onChange={store.getState().editDraft} />;
 }

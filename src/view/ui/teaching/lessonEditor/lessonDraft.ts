@@ -11,6 +11,7 @@ import { lessonStartTime, lessonToScenario } from "../../../../data/scenarios/le
 import { whyUnsupported } from "../../../../model/protocol/config/features.ts";
 import type { ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { leaveLessons, startRun } from "../../../controllers/runLifecycle.ts";
 import {
   deleteStoredLesson,
@@ -25,11 +26,10 @@ import {
   roundSceneTime,
   withSceneAt,
 } from "../../../store/lessons/lessonDraft.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { loadWordVectorsIfNeeded, parseScenarioRun } from "../../files/scenarios/scenarioFiles.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { playLesson } from "../lessons/lessonPlayback.ts";
 import { serializeLesson } from "../lessons/lessonSerialization.ts";
 
 /** The commands of a run as texts, which can be compared with another run's commands. */
@@ -80,7 +80,7 @@ export async function addScene({ session, store }: AppServices): Promise<void> {
   const { lessonDraft, scenario } = store.getState();
   const made = lessonDraft !== undefined && continuesRun(lessonDraft.inputs, inputs) ? lessonDraft : undefined;
   const begun = made ?? (scenario && copyAsDraft(scenario, inputs)) ?? createDraft(inputs);
-  store.setState({ lessonDraft: withSceneAt({ ...begun, inputs }, roundSceneTime(inputs, open.at)) });
+  store.getState().editDraft(withSceneAt({ ...begun, inputs }, roundSceneTime(inputs, open.at)));
   if (made === undefined && lessonDraft !== undefined) {
     store
       .getState()
@@ -97,7 +97,7 @@ export async function reopenLessonEditor(services: AppServices): Promise<void> {
   if (scenario?.name === lessonDraft.id) return await leaveLessons(services);
   await session.pause();
   const inputs = clearScriptMarks((await session.inputs()).inputs);
-  if (continuesRun(lessonDraft.inputs, inputs)) store.setState({ lessonDraft: { ...lessonDraft, inputs } });
+  if (continuesRun(lessonDraft.inputs, inputs)) store.getState().editDraft({ ...lessonDraft, inputs });
   store.getState().openDialog({ kind: "ownLesson" });
 }
 
@@ -162,9 +162,5 @@ export async function editSavedLesson(
   await startRun(services, inputs, at, `Opened the run for “${title}”. Undo restores your run.`);
   await services.session.pause();
   const { facts, scenes, until } = lesson;
-  // `openDialog` would judge the editor by the former run, until the next frame arrives.
-  services.store.setState({
-    lessonDraft: { id, title, facts, scenes, until, inputs, place: 0 },
-    dialog: { kind: "ownLesson" },
-  });
+  services.store.getState().openDraftInEditor({ id, title, facts, scenes, until, inputs, place: 0 });
 }

@@ -3,11 +3,11 @@ import { type ReactNode, useState } from "react";
 import { nameOf } from "../../../../base/ids.ts";
 import { formatGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
+import { answerLessonQuestion } from "../../../controllers/lessons/lessonPlayback.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
 import { CurveAnswer } from "./CurveAnswer.tsx";
-import { answerLessonQuestion } from "./lessonPlayback.ts";
 
 interface ChoiceButtonProps {
   /** The key that does the same as the button. */

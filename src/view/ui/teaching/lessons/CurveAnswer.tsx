@@ -4,7 +4,8 @@ import { useShallow } from "zustand/react/shallow";
 import { toSeconds } from "../../../../base/units.ts";
 import { widestGap } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { SceneAnswer } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { saveSketch, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { answerLessonQuestion } from "../../../controllers/lessons/lessonPlayback.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { type SketchLane, selectSketchLane } from "../../../store/lessons/sketchLane.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -12,7 +13,6 @@ import { type AppServices, useServices, useView } from "../../shared/hooks/appCo
 import { CurveField, type DrawQuestion } from "./CurveField.tsx";
 import { CurvePlot } from "./CurvePlot.tsx";
 import { curvePath, curveUnit, resampleCurve } from "./drawnCurve.ts";
-import { answerLessonQuestion } from "./lessonPlayback.ts";
 
 interface FieldFrameProps {
   readonly question: DrawQuestion;
@@ -52,9 +52,8 @@ function getDrawnCurve(state: ViewState): readonly number[] | undefined {
 }
 
 function changeDrawnCurve({ store }: AppServices, change: (points: readonly number[]) => readonly number[]): void {
-  const progress = selectLessonProgress(store.getState());
-  if (progress !== undefined)
-    store.setState({ lessonProgress: saveSketch(progress, change(resampleCurve(getDrawnCurve(store.getState())))) });
+  const state = store.getState();
+  state.sketchCurve(change(resampleCurve(getDrawnCurve(state))));
 }
 
 /** Submits the drawn curve as the answer. Has no effect if nothing was drawn. */

@@ -1,6 +1,16 @@
 /** Shows the current lesson beside the stage. In an iframe, its shortcuts and the links that leave it are disabled. */
 import { X } from "lucide-react";
 import { useEffect } from "react";
+import {
+  answerLessonQuestion,
+  getLessonToReturnTo,
+  goToNextLessonStep,
+  goToPreviousLessonStep,
+  isReplayLoading,
+  REPLAY_LOADING_TEXT,
+  restoreLessonRun,
+  syncLessonWithRun,
+} from "../../../controllers/lessons/lessonPlayback.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
@@ -27,16 +37,6 @@ import { LessonSearchResults } from "./LessonSearchResults.tsx";
 import { LessonWhatIf } from "./LessonWhatIf.tsx";
 import { LoadingBar } from "./LoadingBar.tsx";
 import { getNextLessonName, openNextLesson } from "./lessonNavigation.ts";
-import {
-  answerLessonQuestion,
-  getLessonToReturnTo,
-  goToNextLessonStep,
-  goToPreviousLessonStep,
-  isReplayLoading,
-  REPLAY_LOADING_TEXT,
-  restoreLessonRun,
-  syncLessonWithRun,
-} from "./lessonPlayback.ts";
 import { installLessonShortcuts } from "./lessonShortcuts.ts";
 import { PresentButton } from "./PresentButton.tsx";
 import { FollowUpLinks, QuestionOutcome } from "./QuestionOutcome.tsx";

@@ -16,9 +16,10 @@ import {
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
 import { markResults } from "../../../store/search/markedResults.ts";
+import type { RevealedSearch } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { findStepSearch, NOT_FOUND_NOTE, type RevealedSearch, useSearchReveal } from "./searchReveal.ts";
+import { findStepSearch, NOT_FOUND_NOTE, useSearchReveal } from "./searchReveal.ts";
 
 /** A search answered by the client's local replica. */
 interface LocalSearch extends RevealedSearch {

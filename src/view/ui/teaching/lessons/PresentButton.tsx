@@ -15,7 +15,7 @@ export function PresentButton() {
       className="fixed"
       kind="quiet"
       title="Present to a class (F)"
-      onClick={() => store.setState({ isPresenting: true })}
+      onClick={() => store.getState().startPresenting()}
     >
       <Presentation size={18} aria-hidden="true" />
       Present<span className="only-read"> to a class</span> <kbd>F</kbd>

@@ -5,6 +5,7 @@ import { useEffect } from "react";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { leaveSandbox } from "../../../controllers/lessons/lessonPlayback.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
@@ -25,7 +26,6 @@ import {
   getFaultTarget,
   getNextMode,
   getOpenSandbox,
-  leaveSandbox,
   playOnFirstCommand,
   SANDBOX_ACTIONS,
   startClientWrites,

@@ -1,13 +1,11 @@
 /** Loads the built-in lessons in the form that the app plays. */
+
 import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { findLessonFile } from "../../../../data/lessons/lessonIndex.ts";
 import { markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
-
-/** A loaded scenario that has scenes and questions. */
-export type LoadedLesson = LoadedScenario & { readonly lesson: NonNullable<LoadedScenario["lesson"]> };
+import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 
 type LessonFacts = LoadedLesson["lesson"]["facts"];
 

@@ -7,10 +7,7 @@ const ENTRY_KEY = "replicascope-followed-lecture";
 /** Undefined returns to the order of the catalog. Choosing a lecture, even the same one, restarts the timetable's clock. */
 export function followLecture({ store }: AppServices, name: string | undefined): void {
   if (name === undefined && store.getState().followedLecture === undefined) return;
-  store.setState(({ lecture }) => ({
-    followedLecture: name,
-    lecture: lecture && { ...lecture, timetableStart: undefined },
-  }));
+  store.getState().followLecture(name);
   writeEntry({ [ENTRY_KEY]: name });
 }
 

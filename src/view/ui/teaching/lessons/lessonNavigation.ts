@@ -1,13 +1,13 @@
 /** Opens the first lesson, the next lesson, or a practice run that repeats the current question. */
 import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { getLessonNameAfter } from "../../../../data/lessons/suggestedLectures.ts";
+import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { nextScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { UiState } from "../../../store/uiState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { loadBuiltInLesson } from "./builtInLessons.ts";
 import { followLecture } from "./followedLecture.ts";
-import { playLesson } from "./lessonPlayback.ts";
 
 /** Returns undefined after the last lesson. A sandbox counts as the lesson it was opened from. */
 export function getNextLessonName({

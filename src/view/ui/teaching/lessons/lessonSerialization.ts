@@ -1,8 +1,9 @@
 /** Converts a lesson to and from the format used by share links and saved lectures. */
+
 import { createPausedRunContent, type RunContent } from "../../../../data/link/runContent.ts";
 import { clearScriptMarks, markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import type { GuidedLesson } from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 
 /** The run of a lesson or puzzle at its beginning, as the content of a link. */
 export function toInitialRunContent({ inputs, at, speed }: LoadedScenario): RunContent {

@@ -3,13 +3,15 @@
  * precedence over the global shortcuts.
  */
 
-import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  goToPreviousLessonStep,
+} from "../../../controllers/lessons/lessonPlayback.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import { getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { applyWhatIfKey } from "../../../store/lessons/whatIfState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { openNextLesson } from "./lessonNavigation.ts";
-import { answerLessonQuestion, goToNextLessonStep, goToPreviousLessonStep } from "./lessonPlayback.ts";
 import { handleSandboxKey } from "./sandbox.ts";
 
 /** Selector of elements that handle all keys themselves while they have the focus. */
@@ -62,7 +64,7 @@ export function installLessonShortcuts(services: AppServices): () => void {
     if (isLessonLoading(services.store.getState())) return /^\d$/.test(key) ? take(() => undefined) : undefined;
     if (selectLessonProgress(services.store.getState()) === undefined) return;
     if (key === "n" && whatIf !== undefined && whatIf.chosen.length > 1)
-      return take(() => updateWhatIf(services, (one) => applyWhatIfKey(one, "otherNumber")));
+      return take(() => services.store.getState().pressWhatIfKey("otherNumber"));
     if (event.key === "Enter" && !focused?.closest(PRESSABLE_SELECTOR)) take(() => pressEnter(services));
     else if (key === "b") take(() => goToPreviousLessonStep(services));
     else if (/^\d$/.test(event.key)) {

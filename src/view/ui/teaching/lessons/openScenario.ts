@@ -1,6 +1,7 @@
 /** Opens the run in a scenario file, which may be a lesson or a puzzle. */
 
 import type { ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import {
   loadWordVectorsIfNeeded,
@@ -9,7 +10,6 @@ import {
 } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { playLesson } from "./lessonPlayback.ts";
 
 /** Opens the run in a scenario file, after asking for vectors that it needs. After an error the open run stays. */
 export async function openScenario(

@@ -5,10 +5,10 @@ import { earlier } from "../../../../base/units.ts";
 import { formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { Measure, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
+import { playSideRun, prepareReplay } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { playSideRun, prepareReplay } from "./lessonPlayback.ts";
 
 /** Completes the link text "Replay …" for each replication mode. */
 export const MODE_CONDITION_PHRASES: Readonly<Record<ReplicationMode, string>> = {

@@ -18,14 +18,15 @@ import type { FileActions, GuessTrial } from "../../../../model/protocol/lessons
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { queueConfigChange } from "../../../controllers/config/configQueue.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
-import { afterPreview, resetWhatIfValues } from "../../../controllers/lessons/closePreview.ts";
+import { afterPreview } from "../../../controllers/lessons/closePreview.ts";
+import { leaveSandbox, playSideRun, prepareReplay } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
-import { openResult } from "../../../controllers/search/search.ts";
 import { REAL_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
+import { PANEL_NAMES, type PanelName } from "../../../store/layout/layoutState.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   getCurrentScene,
@@ -33,12 +34,11 @@ import {
   type LessonProgress,
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { pickMachineToKill, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import { type LoadedScenario, PANEL_NAMES, type PanelName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { playLesson, playSideRun, prepareReplay } from "./lessonPlayback.ts";
 
 export function getOpenSandbox(state: Pick<ViewState, "scenario">): LoadedScenario | undefined {
   return isExploringLesson(state) ? state.scenario : undefined;
@@ -93,14 +93,13 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
       lesson: undefined,
       suspendedLesson: { scenario, progress },
     };
-    store.setState({ scenario: free, lessonProgress: undefined, isScenarioCardHidden: false, chosenItem: undefined });
-    store.getState().clearTemporaryNotice();
+    store.getState().enterSandbox(free);
     // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
     const { inputs, at: now } = await session.inputs();
     const [first, ...more] = compileButtonPress(actions, inputs, now);
     // A closing suggestion can be about another product than the last scene.
     const request = [first, ...more].find((command) => command?.kind === "write" || command?.kind === "read");
-    if (request !== undefined) store.setState({ chosenItem: request.kind === "read" ? request.id : request.draft.id });
+    if (request !== undefined) store.getState().chooseItem(request.kind === "read" ? request.id : request.draft.id);
     if (first !== undefined && (await dispatchCommand(services, first, { more }))) await session.play();
   });
 }
@@ -153,7 +152,7 @@ export async function tryLessonSuggestion(services: AppServices): Promise<void> 
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
   await startSandbox(services, { at: from, speed, about, actions: firstStep });
   const panel = findMentionedPanel(about);
-  if (panel === "shop") openResult(services, undefined);
+  if (panel === "shop") services.store.getState().openResult(undefined);
   else if (panel !== undefined) store.getState().openPanel(panel);
   else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().openView("rules");
 }
@@ -166,14 +165,6 @@ export function playOnFirstCommand({ session, store }: AppServices): () => void 
     void session.play();
   });
   return stop;
-}
-
-/** Returns to the lesson's original run, at the step where the user left it. */
-export async function leaveSandbox(services: AppServices): Promise<void> {
-  const suspendedLesson = getOpenSandbox(services.store.getState())?.suspendedLesson;
-  if (suspendedLesson === undefined) return;
-  const { scenario, progress } = suspendedLesson;
-  await playLesson(services, { ...scenario, lesson: { ...progress.lesson } }, progress);
 }
 
 /** Raises the playback speed if a failover would take too long to watch. */
@@ -226,7 +217,7 @@ async function toggleIsolation(services: AppServices): Promise<void> {
 /** Changes the write quorum by `by`, and reports the new value or why it cannot change. */
 async function stepWriteQuorum(services: AppServices, by: number): Promise<void> {
   let said = "";
-  resetWhatIfValues(services);
+  services.store.getState().resetWhatIf();
   const problem = await queueConfigChange(services, ({ cluster }) => {
     const { writeQuorum, readQuorum, replicaCount } = cluster;
     const stays = `Writes still wait for ${replicasToAcknowledge(cluster)} of ${replicaCount} replicas`;

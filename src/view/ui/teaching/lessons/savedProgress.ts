@@ -1,19 +1,20 @@
 /** Saves the user's progress in a lesson together with the run, and restores it. */
+
 import { deepEqual } from "../../../../base/equality.ts";
 import type { RunContent, SavedLessonProgress } from "../../../../data/link/runContent.ts";
 import { keepOnlyScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { lessonStartTime } from "../../../../data/scenarios/lessons/lessonFile.ts";
 import { searchTextField } from "../../../../model/protocol/commands.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import type { ResumePoint } from "../../../controllers/lessons/lessonPlayback.ts";
 import {
   createLessonProgress,
   type LessonProgress,
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedLesson, LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { type LoadedLesson, loadBuiltInLesson } from "./builtInLessons.ts";
-import type { ResumePoint } from "./lessonPlayback.ts";
+import { loadBuiltInLesson } from "./builtInLessons.ts";
 
 function toSavedScene({ sceneIndex, step, guesses }: ResumePoint): SavedLessonProgress {
   return { at: sceneIndex, step: step === "answered" || step === "over" ? step : "stop", guesses };

@@ -5,9 +5,8 @@
 
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { type DiagramName, isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
-import { resetSearch, setQuery } from "../../../controllers/search/search.ts";
-import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
+import { listUserViews } from "../../../store/layout/layers.ts";
 import {
   isExploringLesson,
   isSceneOnMap,
@@ -21,8 +20,7 @@ import {
   listScriptedSearches,
   searchCommandToQuery,
 } from "../../../store/lessons/lessonSearches.ts";
-import { withViews } from "../../../store/openViews.ts";
-import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView, type MainViewName, VIEWS } from "../../../store/views.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
@@ -61,8 +59,8 @@ function useSceneView(): void {
   const pair = useView(selectScenePair);
   const count = useView(countVisibleSearches);
   useEffect(() => {
-    // `showPicture` would judge the view by the former run, until the lesson's first frame arrives.
-    const show = (view: MainViewName): void => store.setState((state) => withViews([view], state));
+    // `openView` would judge the view by the former run, until the lesson's first frame arrives.
+    const show = (view: MainViewName): void => store.getState().replaceViews([view]);
     if (isMap) show("map");
     else if (isPlayed) show(diagram ?? "stage");
     else if (keptDiagram !== undefined) show(keptDiagram);
@@ -70,11 +68,11 @@ function useSceneView(): void {
   }, [store, isMap, isPlayed, diagram, keptDiagram]);
   useEffect(() => {
     // The sandbox shows the same pair, but not its results while they would give away an answer.
-    if (isMap && isPlayed) store.setState({ mapPair: count > 0 ? pair : undefined });
+    if (isMap && isPlayed) store.getState().chooseMapPair(count > 0 ? pair : undefined);
   }, [store, isMap, isPlayed, pair, count]);
   useEffect(() => {
     // The picture of two replicas chooses its own query.
-    if (isMap && isPlayed && pair === undefined) setQuery({ store }, getNthQuery(store.getState(), count));
+    if (isMap && isPlayed && pair === undefined) store.getState().chooseQuery(getNthQuery(store.getState(), count));
   }, [store, isMap, isPlayed, pair, count]);
   useWaitForView(useView(getStepViewKey));
 }
@@ -89,21 +87,20 @@ export function useLessonLayout(): void {
   }, [hasLesson]);
   useLayoutEffect(() => {
     if (isEmbedded()) return undefined;
-    const { showsProtocolMarks, isPanelOpen, isTimelineOpen } = store.getState();
+    const { showsProtocolMarks, panelMode, isTimelineOpen } = store.getState();
     const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter((view) => !isPageView(view));
-    resetSearch({ store });
-    store.setState({ showsProtocolMarks: false, isTimelineOpen: false, ...withViews([]) });
+    store.getState().clearLayoutForLesson();
     return () => {
       // Compare, the drill, or a diagram with its own story replaces the lesson and must stay open.
       const now = store.getState();
       const staysOpen = isPageView(now.view) || (!hadLesson.current && hasDiagramStory(now));
-      store.setState({ showsProtocolMarks, isPanelOpen, isTimelineOpen, ...(staysOpen ? {} : withViews(views)) });
+      now.restoreLayoutAfterLesson({ showsProtocolMarks, panelMode, isTimelineOpen }, staysOpen ? undefined : views);
     };
   }, [store]);
   // A puzzle stays mounted when its presentation starts.
   const isPresenting = useView((state) => state.isPresenting);
   useLayoutEffect(() => {
-    if (isPresenting) resetSearch({ store });
+    if (isPresenting) store.getState().resetSearch();
   }, [store, isPresenting]);
   useSceneView();
 }

@@ -7,13 +7,11 @@ import { useEffect } from "react";
 import type { ClientId } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { Measure } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { resetSearch, setQuery, showSearch, updateSearch } from "../../../controllers/search/search.ts";
 import { isSceneOnMap, type LessonProgress, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { searchCommandToQuery } from "../../../store/lessons/lessonSearches.ts";
 import { hasLecturerMarkedResults } from "../../../store/lessons/staleMarks.ts";
 import { selectPreviewSpan } from "../../../store/lessons/whatIfState.ts";
-import type { SearchState } from "../../../store/search/searchState.ts";
-import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
+import type { RevealedSearch } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
@@ -28,15 +26,6 @@ function listClientSearches({ scenario }: Pick<ViewState, "scenario">, client: C
   return (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "search" && command.client === client ? [{ at, command }] : [],
   );
-}
-
-/** A client's search, as shown in the search panel. */
-export interface RevealedSearch {
-  readonly clientId: ClientId;
-  readonly query: SearchQuery;
-  /** The number of results requested. */
-  readonly k: number;
-  readonly sought: SearchState["sought"];
 }
 
 /** `price` also names a client, but measures a read of one item. */
@@ -91,7 +80,7 @@ function useDelayedMarks(place: string | undefined): void {
   useEffect(() => {
     if (place === undefined || isAwaited) return undefined;
     const timer = setTimeout(
-      () => store.getState().search.lesson && updateSearch({ store }, { lesson: { hidesMarks: isMarked === false } }),
+      () => store.getState().markLessonSearch(isMarked === false),
       isMarked === undefined ? MARK_DELAY_MS : 0,
     );
     return () => clearTimeout(timer);
@@ -118,15 +107,8 @@ export function useSearchReveal(): boolean {
     const progress = selectLessonProgress(store.getState());
     const found = progress && findStepSearch(store.getState(), progress);
     if (place === undefined || found === undefined) return undefined;
-    const { clientId, sought } = found;
-    store.setState({ searchK: found.k });
-    showSearch({ store }, { clientId, replicaId: undefined, sought, lesson: { hidesMarks: true } });
-    setQuery({ store }, found.query);
-    return () => {
-      resetSearch({ store });
-      store.setState({ searchK, panel });
-      setQuery({ store }, EMPTY_QUERY);
-    };
+    store.getState().revealLessonSearch(found);
+    return () => store.getState().endLessonSearch({ panel, searchK });
   }, [store, place]);
   useWaitForView(place);
   useDelayedMarks(place);

@@ -3,7 +3,6 @@
 import { plural } from "../../../../base/formatText.ts";
 import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lectureState.ts";
 import { showsSlides } from "../../../store/lessons/lessonText.ts";
-import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
@@ -90,7 +89,7 @@ export function CustomerSummary({ classSession }: { readonly classSession: Class
   const hasStale = customers.shops.some(({ sees }) => sees === "old");
   const shops = hasStale && !isMarked ? customers.shops.map(concealPrice) : customers.shops;
   const { sentence, below, picture } = summarizeCustomers(customers, isMarked);
-  const close = () => updateClassSession(services.store, () => ({ sentSearch: undefined }));
+  const close = () => services.store.getState().withdrawSearchFromPhones();
   return (
     <section className="class-session-crowd fixed" aria-label="Customers">
       <div className="class-session-crowd-words">

@@ -2,7 +2,6 @@
 import { X } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import { savePreferredAddress } from "../../../storage/classSession.ts";
-import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import { encodeQrCode } from "../../shared/controls/encodeQrCode.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
@@ -80,9 +79,7 @@ export function JoinScreen({ classSession }: { readonly classSession: ClassSessi
   const services = useServices();
   const networks = useView(({ lecture }) => lecture?.classSession?.addresses.length ?? 0);
   const nextNetwork = (): void => {
-    updateClassSession(services.store, ({ addresses }) => ({
-      addresses: [...addresses.slice(1), ...addresses.slice(0, 1)],
-    }));
+    services.store.getState().showNextNetwork();
     const [chosen] = services.store.getState().lecture?.classSession?.addresses ?? [];
     if (chosen !== undefined) savePreferredAddress(chosen);
   };

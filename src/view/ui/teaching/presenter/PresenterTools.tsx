@@ -2,7 +2,6 @@
 import { NotebookText, QrCodeIcon, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { showsSlides } from "../../../store/lessons/lessonText.ts";
-import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { openLecturerWindow } from "./presentationLifecycle.ts";
@@ -33,7 +32,7 @@ export default function PresenterTools(): ReactNode {
         name="End the presentation"
         title="End the presentation (Escape)"
         Icon={X}
-        onClick={() => stopPresenting(services)}
+        onClick={() => services.store.getState().stopPresenting()}
       />
     </>
   );

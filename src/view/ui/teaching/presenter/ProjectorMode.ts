@@ -1,6 +1,5 @@
 /** Adapts the page to a projector for a puzzle, which has its own text in place of slides. */
 import { useEffect } from "react";
-import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { enterFullscreen } from "../../shared/actions/fullscreen.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { leaveFullscreen, onFullscreenExit } from "./presentationLifecycle.ts";
@@ -13,7 +12,7 @@ export function ProjectorMode(): null {
   useEffect(keepScreenOn, []);
   useEffect(() => {
     enterFullscreen();
-    const stop = onFullscreenExit(() => stopPresenting(services));
+    const stop = onFullscreenExit(() => services.store.getState().stopPresenting());
     return () => {
       stop();
       // Stay in full screen if the presentation continues with another run.

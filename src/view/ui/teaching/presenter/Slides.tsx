@@ -25,7 +25,7 @@ import { ExerciseChart } from "./ExerciseChart.tsx";
 import { ResponseCount } from "./JoinCode.tsx";
 import { ElapsedTime } from "./LectureClock.tsx";
 import { PresentationFooter } from "./PresentationFooter.tsx";
-import { handlePresenterInput, setHandCount, toggleSecondVote } from "./presenterActions.ts";
+import { handlePresenterInput, toggleSecondVote } from "./presenterActions.ts";
 import { CommonMistakeNote, fillsOneColumn, VoteCountList } from "./VoteCountList.tsx";
 import { canDrawVoteFlow, VoteFlowChart } from "./VoteFlowChart.tsx";
 import type { LectureView } from "./windowChannel.ts";
@@ -69,13 +69,7 @@ function VoteResults({ lecture }: { readonly lecture: LectureView }) {
   const services = useServices();
   const moves = { options: lecture.options, moves: lecture.room?.moves ?? [] };
   if (canDrawVoteFlow(moves)) return <VoteFlowChart {...moves} />;
-  return (
-    <VoteCountList
-      lecture={lecture}
-      isPublic
-      onCount={(optionIndex, count) => setHandCount(services, optionIndex, count)}
-    />
-  );
+  return <VoteCountList lecture={lecture} isPublic onCount={services.store.getState().countHands} />;
 }
 
 interface SlidesProps {

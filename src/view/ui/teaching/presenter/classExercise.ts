@@ -1,4 +1,5 @@
 /** The lecturer's state for a class exercise, in which each student submits one action and the time to take it. */
+
 import { createHash, feedText, hashText } from "../../../../base/hash.ts";
 import type { ExercisePress } from "../../../../data/classroom/classMessages.ts";
 import {
@@ -7,23 +8,26 @@ import {
   samplePresses,
   scheduleExercise,
 } from "../../../../data/scenarios/lessons/exerciseRuns.ts";
+import { playSideRun } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { type ExerciseResponses, isLessonLoading, type PresenterAction } from "../../../store/lessons/lectureState.ts";
+import {
+  type ExerciseResponses,
+  isLessonLoading,
+  NO_RESPONSES,
+  type PresenterAction,
+} from "../../../store/lessons/lectureState.ts";
 import {
   arriveAtStop,
   getCurrentScene,
   type LessonProgress,
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { playSideRun } from "../lessons/lessonPlayback.ts";
 
 /** To compare the actions, the app tries each one at this many different times. */
 export const SAMPLES_PER_ACTION = 5;
-
-const NO_RESULTS: ExerciseResponses = { presses: {}, outcomes: {}, isRevealed: false };
 
 export interface ClassExercise extends ExerciseResponses {
   /** Unique per lecture, so that a new lecture on the same server starts with no submissions. */
@@ -44,7 +48,7 @@ function findExercise(
   const hash = createHash();
   feedText(hash, JSON.stringify([lecture.id, scenario.name, progress.sceneIndex, from, turn]));
   const id = hashText(hash);
-  const taken = lecture.exercises?.[id] ?? NO_RESULTS;
+  const taken = lecture.exercises?.[id] ?? NO_RESPONSES;
   return { ...taken, id, task: turn.task, progress, placed: scheduleExercise(scenario.inputs, turn, from) };
 }
 
@@ -66,18 +70,6 @@ export function getPhoneExercise(state: ViewState): ClassExercise | undefined {
     turn ??= findExercise(state, suspendedLesson.scenario, suspendedLesson.progress);
   }
   return turn;
-}
-
-export function updateExercise(
-  store: ViewStore,
-  id: string,
-  change: (taken: ExerciseResponses) => Partial<ExerciseResponses>,
-): void {
-  const { lecture } = store.getState();
-  if (lecture === undefined) return;
-  const taken = lecture.exercises?.[id] ?? NO_RESULTS;
-  const turns = { ...lecture.exercises, [id]: { ...taken, ...change(taken) } };
-  store.setState({ lecture: { ...lecture, exercises: turns } });
 }
 
 /** The cache key for a submission's outcome. All submissions without an action share one key. */
@@ -110,7 +102,7 @@ export function handleExerciseInput(store: ViewStore, effect: PresenterAction): 
   // "Reveal" is not offered until the scene's view has rendered.
   const turn = store.getState().isAwaitingView ? undefined : getProjectedExercise(store.getState());
   if (turn === undefined || effect !== (turn.isRevealed ? "sceneBefore" : "nextScene")) return false;
-  updateExercise(store, turn.id, ({ isRevealed }) => ({ isRevealed: !isRevealed }));
+  store.getState().revealExercise(turn.id, !turn.isRevealed);
   return true;
 }
 
@@ -124,7 +116,7 @@ export function reopenUpcomingExercise(store: ViewStore): void {
     progress?.step === "coming" && state.scenario
       ? findExercise(state, state.scenario, arriveAtStop(progress))
       : undefined;
-  if (turn?.isRevealed === true) updateExercise(store, turn.id, () => ({ isRevealed: false }));
+  if (turn?.isRevealed === true) state.revealExercise(turn.id, false);
 }
 
 /** Plays one submission on the stage, as a side run that returns to the chart. */

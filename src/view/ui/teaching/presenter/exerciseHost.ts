@@ -8,7 +8,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { getSceneSentence } from "../lessons/LessonNarration.tsx";
-import { type ClassExercise, getPhoneExercise, listPendingSubmissions, updateExercise } from "./classExercise.ts";
+import { type ClassExercise, getPhoneExercise, listPendingSubmissions } from "./classExercise.ts";
 
 /** Small batches let results appear while a large class is still being computed. */
 const RUNS_PER_BATCH = 24;
@@ -35,14 +35,10 @@ export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
   return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...words };
 }
 
-/** Only a phone's first submission counts, even if a restarted server reports a different one. */
 export function recordSubmissions(store: ViewStore, { turn: id, phones }: Roster): void {
   if (id === undefined) return;
-  const known = store.getState().lecture?.exercises?.[id]?.presses ?? {};
-  const fresh = phones.flatMap(({ tag, press }) =>
-    press === undefined || tag in known ? [] : [[tag, press] as const],
-  );
-  if (fresh.length > 0) updateExercise(store, id, () => ({ presses: { ...known, ...Object.fromEntries(fresh) } }));
+  const submissions = phones.flatMap(({ tag, press }) => (press === undefined ? [] : [[tag, press] as const]));
+  store.getState().submissionsArrived(id, Object.fromEntries(submissions));
 }
 
 /** Simulates submissions as they arrive. Returns a function that stops doing so. */
@@ -67,7 +63,7 @@ export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "m
     failedAt = found === undefined ? stateOf(turn) : "";
     if (found === undefined) return;
     const ends = Object.fromEntries(due.map(([key], at) => [key, found[at]?.readings.at(-1) ?? []]));
-    updateExercise(store, id, (taken) => ({ outcomes: { ...taken.outcomes, ...ends } }));
+    store.getState().exerciseOutcomesComputed(id, ends);
   };
   void look();
   return store.subscribe(() => void look());

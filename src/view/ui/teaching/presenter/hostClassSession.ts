@@ -2,16 +2,9 @@
  * Hosts a class session during a presentation. Sends the question and run to the phones, and puts their answers in the
  * view store.
  */
-import { deepEqual } from "../../../../base/equality.ts";
 import type { LecturerEvent, Roster, RunCheck } from "../../../../data/classroom/classMessages.ts";
 import { sortByPreference } from "../../../storage/classSession.ts";
-import {
-  type ClassSessionState,
-  isLessonLoading,
-  questionKey,
-  withPhoneVotes,
-} from "../../../store/lessons/lectureState.ts";
-import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
+import { type ClassSessionState, isLessonLoading, questionKey } from "../../../store/lessons/lectureState.ts";
 import { getPageUrl, isReachableByOthers } from "../../shared/browser/pageUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { reopenUpcomingExercise } from "./classExercise.ts";
@@ -42,15 +35,13 @@ export function hostClassSession(services: AppServices): () => void {
     if (lecture === undefined) return;
     const key = keys.get(question ?? "");
     const heard = Object.fromEntries(phones.map(({ tag, first, second }) => [tag, [first, second] as const]));
-    const counted = key === undefined ? lecture : withPhoneVotes(lecture, key, heard);
     // After a reload, the first roster says whether new phones may join. From then on, this page decides.
     const known = lecture.classSession ?? { isDoorOpen, showsCode: false, addresses };
     const here = phones.filter(({ isHere }) => isHere);
     const withCheck = (wanted: RunCheck) => here.filter(({ check }) => check === wanted).length;
     const checks = { same: withCheck("same"), other: withCheck("other"), cannot: withCheck("cannot") };
     const classSession: ClassSessionState = { ...known, connection: "open", here: here.length, checks };
-    if (counted !== lecture || !deepEqual(classSession, lecture.classSession))
-      store.setState({ lecture: { ...counted, classSession } });
+    store.getState().rosterArrived(classSession, key, heard);
     run.takePhones(phones);
   };
   const onEvent = (event: LecturerEvent) => {
@@ -60,15 +51,12 @@ export function hostClassSession(services: AppServices): () => void {
     }
     if (event.kind === "orders") return run.takeOrders(event.orders);
     addresses = listJoinUrls(event.addresses);
-    // Keep the existing order if the set is unchanged, because the lecturer may have chosen a network.
-    return updateClassSession(store, (classSession) =>
-      deepEqual(classSession.addresses.toSorted(), addresses.toSorted()) ? {} : { addresses },
-    );
+    return store.getState().joinAddressesArrived(addresses);
   };
   const onEnd = (why: ClassSessionState["connection"]): void => {
     const { lecture, notify } = store.getState();
     if (lecture?.classSession === undefined && why === "refused") notify(EXPIRED_URL_NOTICE);
-    updateClassSession(store, () => ({ connection: why }));
+    store.getState().classConnectionEnded(why);
   };
   const connection: ClassServerConnection = new ClassServerConnection({ onEvent, onEnd });
 

@@ -1,6 +1,11 @@
 /** Builds the view model that both lecture windows display. */
 import { explainTemptingAnswer, formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import { formatWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
+import {
+  getLessonToReturnTo,
+  isReplayLoading,
+  REPLAY_LOADING_TEXT,
+} from "../../../controllers/lessons/lessonPlayback.ts";
 import { describeWhatIfResult } from "../../../controllers/lessons/whatIfHeadline.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
@@ -30,7 +35,6 @@ import { getBuiltInLessonFacts } from "../lessons/builtInLessons.ts";
 import { curveUnit } from "../lessons/drawnCurve.ts";
 import { describeLessonStep, getSceneSentence } from "../lessons/LessonNarration.tsx";
 import { getNextLessonName } from "../lessons/lessonNavigation.ts";
-import { getLessonToReturnTo, isReplayLoading, REPLAY_LOADING_TEXT } from "../lessons/lessonPlayback.ts";
 import { describeSandbox } from "../lessons/SandboxPanel.tsx";
 import { findCommonMistake, getMistakeStep } from "./commonMistake.ts";
 import { withExerciseText } from "./exerciseResults.ts";
@@ -125,7 +129,7 @@ function buildLoadingView(state: ViewState) {
 
 /** True if the search panel and two rounds of votes leave no space on the projector for a summary of the votes. */
 function isCrowded(state: ViewState): boolean {
-  return state.isPanelOpen && selectVotes(state).second !== undefined;
+  return state.layout.sidePanel !== undefined && selectVotes(state).second !== undefined;
 }
 
 /** Explains the most popular wrong answer in a step of its own. Without votes, only the lecturer sees the text. */

@@ -1,11 +1,12 @@
 /** Starts or resumes a presentation, and manages full screen and the lecturer's window. */
+
+import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { claimTabId, createRandomId } from "../../../storage/tabId.ts";
 import { isLectureId, type Lecture, type LectureId } from "../../../store/lessons/lectureState.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { enterFullscreen } from "../../shared/actions/fullscreen.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { followLecture } from "../lessons/followedLecture.ts";
-import { playLesson } from "../lessons/lessonPlayback.ts";
 import {
   getRequestedLectureId,
   getSavedLectureName,
@@ -57,7 +58,7 @@ async function begin(services: AppServices): Promise<void> {
   const timedLesson = left && (await reopenLesson(services, left));
   const clocks = { began: left?.began ?? Date.now(), timedLesson, timetableStart: left?.course ?? undefined };
   const counts = { votes: left ? restoreVotes(left) : {}, exercises: left && restoreExercises(left) };
-  services.store.setState({ lecture: { id: lecture, isBlack: false, ...counts, ...clocks } });
+  services.store.getState().lectureBegan({ id: lecture, isBlack: false, ...counts, ...clocks });
   // A notice about the run does not fit the lecture, but one about a missing lesson must stay.
   if (left === undefined && services.store.getState().scenario !== undefined)
     services.store.getState().clearTemporaryNotice();
@@ -79,7 +80,7 @@ export async function startPresenting(services: AppServices): Promise<void> {
 
 /** Opens the presentation and continues the lecture that was interrupted in this tab. */
 export async function resumePresenting(services: AppServices): Promise<void> {
-  services.store.setState({ isPresenting: true });
+  services.store.getState().startPresenting();
   await startPresenting(services);
 }
 

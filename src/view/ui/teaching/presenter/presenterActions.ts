@@ -1,25 +1,24 @@
 /** Handles presenter input from either lecture window. This code runs only in the projector window. */
 import { SerialQueue } from "../../../../base/serialQueue.ts";
-import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  goToPreviousLessonStep,
+  leaveSandbox,
+} from "../../../controllers/lessons/lessonPlayback.ts";
 import { takeStep } from "../../../controllers/steps/steps.ts";
 import {
   type PresenterAction,
   type PresenterButton,
-  questionKey,
   resolvePresenterAction,
-  selectVotes,
-  toggleVotingRound,
-  withCountedHands,
 } from "../../../store/lessons/lectureState.ts";
 import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
-import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
-import { applyWhatIfKey, resetWhatIf, type WhatIfKeyAction } from "../../../store/lessons/whatIfState.ts";
+import type { WhatIfKeyAction } from "../../../store/lessons/whatIfState.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { getNextLessonName, openLessonByName } from "../lessons/lessonNavigation.ts";
-import { answerLessonQuestion, goToNextLessonStep, goToPreviousLessonStep } from "../lessons/lessonPlayback.ts";
-import { leaveSandbox, tryGuess } from "../lessons/sandbox.ts";
+import { tryGuess } from "../lessons/sandbox.ts";
 import { handleExerciseInput } from "./classExercise.ts";
 import { findCommonMistake, getMistakeStep } from "./commonMistake.ts";
 import { getPhoneShop } from "./phoneShop.ts";
@@ -50,8 +49,8 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
   void queue.take(async () => {
     if (seekQueues.get(session) !== queue || !store.getState().isPresenting) return;
     const before = placeNow();
-    const { isPanelOpen, panel } = store.getState();
-    if (isPanelOpen && panel === "write") return takeStep(services, id === "turnAfter" ? "next" : "back", "item");
+    if (store.getState().layout.sidePanel === "write")
+      return takeStep(services, id === "turnAfter" ? "next" : "back", "item");
     await performAction(actionById(id), services);
     await waitForFreshFrame(services);
     // A search that finds no event is slow, so drop the queued presses, which would each repeat it.
@@ -59,14 +58,9 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
   });
 }
 
-function setBlack({ store }: AppServices, isBlack: boolean): void {
-  store.setState(({ lecture }) => ({ lecture: lecture && { ...lecture, isBlack } }));
-}
-
 function toggleSessionFlag(flag: "showsCode" | "isDoorOpen"): (services: AppServices) => void {
   return ({ store }) => {
-    if (store.getState().lecture?.classSession !== undefined)
-      updateClassSession(store, (classSession) => ({ [flag]: !classSession[flag] }));
+    if (store.getState().lecture?.classSession !== undefined) store.getState().toggleClassSessionFlag(flag);
     else
       store.getState().notify("No class session is running. Start one with “npx --no-install replicascope --share”.");
   };
@@ -75,8 +69,7 @@ function toggleSessionFlag(flag: "showsCode" | "isDoorOpen"): (services: AppServ
 /** Shows or hides the marks on stale results, on both the phones and the projector. */
 function toggleStaleMarks({ store }: AppServices): void {
   const key = getPhoneShop(store.getState())?.key ?? getUpcomingShopKey(store.getState());
-  if (key !== undefined)
-    updateClassSession(store, ({ markedShopId }) => ({ markedShopId: markedShopId === key ? undefined : key }));
+  if (key !== undefined) store.getState().toggleStaleMarks(key);
 }
 
 /** Does nothing after the last lesson, so that an extra press keeps the takeaway on the projector. */
@@ -90,23 +83,16 @@ function tryMistake(services: AppServices): void {
   if (trial !== undefined) void tryGuess(services, trial);
 }
 
-function setExplained({ store }: AppServices, isExplained: boolean): void {
-  const state = store.getState();
-  const [{ lecture }, key, votes] = [state, questionKey(state), selectVotes(state)];
-  if (lecture === undefined || key === undefined || (votes.isExplained ?? false) === isExplained) return;
-  store.setState({ lecture: { ...lecture, votes: { ...lecture.votes, [key]: { ...votes, isExplained } } } });
-}
-
 function reveal(services: AppServices): void {
-  setExplained(services, false);
+  services.store.getState().explainMistake(false);
   answerLessonQuestion(services, undefined);
 }
 
 /** Both steps of a reveal describe the lesson's own run, so a what-if preview ends. */
 function showRevealStep(services: AppServices, isExplained: boolean): void {
-  updateWhatIf(services, resetWhatIf);
+  services.store.getState().resetWhatIf();
   services.store.getState().clearTemporaryNotice();
-  setExplained(services, isExplained);
+  services.store.getState().explainMistake(isExplained);
 }
 
 function stepForward(services: AppServices): void {
@@ -121,12 +107,12 @@ function stepBack(services: AppServices): void {
 }
 
 function createWhatIfHandler(press: WhatIfKeyAction): (services: AppServices) => void {
-  return (services) => updateWhatIf(services, (whatIf) => applyWhatIfKey(whatIf, press));
+  return ({ store }) => store.getState().pressWhatIfKey(press);
 }
 
 const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) => void>> = {
-  lift: (services) => setBlack(services, false),
-  darken: (services) => setBlack(services, true),
+  lift: ({ store }) => store.getState().blackOutScreen(false),
+  darken: ({ store }) => store.getState().blackOutScreen(true),
   reveal,
   nextScene: stepForward,
   sceneBefore: stepBack,
@@ -153,14 +139,9 @@ export function handlePresenterInput(services: AppServices, pressed: PresenterBu
   if (!handleExerciseInput(services.store, effect)) EFFECT_HANDLERS[effect](services);
 }
 
-/** Saves the number of raised hands for the answer at the index `place`. */
-export function setHandCount({ store }: AppServices, place: number, hands: number | undefined): void {
-  store.setState((state) => ({ lecture: withCountedHands(state, place, hands) }));
-}
-
 /** Starts the second vote after the class has discussed the question, or returns to the first one. */
 export function toggleSecondVote({ store }: AppServices): void {
-  store.setState((state) => ({ lecture: toggleVotingRound(state, Date.now()) }));
+  store.getState().toggleSecondVote(Date.now());
 }
 
 /** Ignores vote updates for a question that is no longer current. */
@@ -171,6 +152,6 @@ export function handleLecturerRequest(
 ): void {
   if (request.kind === "press") handlePresenterInput(services, request.press);
   else if (request.question !== question) return;
-  else if (request.kind === "count") setHandCount(services, request.place, request.hands ?? undefined);
+  else if (request.kind === "count") services.store.getState().countHands(request.place, request.hands ?? undefined);
   else toggleSecondVote(services);
 }

@@ -13,7 +13,6 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { RunInputs, RunProgress } from "../../../../model/protocol/session.ts";
 import type { ClassCustomers } from "../../../store/lessons/lectureState.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { countOrderOutcomes, groupPhonesByClient } from "./customerStats.ts";
 import { submitPhoneOrders } from "./phoneOrders.ts";
@@ -75,8 +74,7 @@ export class RunBroadcaster {
     const { frames, store, session } = this.#services;
     const frame = frames.latest;
     // A manually opened shop does not reappear after a lesson.
-    if (selectLessonProgress(store.getState()) !== undefined)
-      updateClassSession(store, () => ({ sentSearch: undefined }));
+    if (selectLessonProgress(store.getState()) !== undefined) store.getState().withdrawSearchFromPhones();
     if (frame === undefined || frame.opening !== undefined || frame.preview !== undefined) return;
     await this.#submitOrders(frame);
     const { runId, virtualNow, runHash, playing } = frame;
@@ -89,13 +87,13 @@ export class RunBroadcaster {
     if (why !== undefined) return this.#fallBackToVoting(why);
     const link = this.#linkTo(progress.inputs);
     if (link.length > MAX_FOLLOWED_LINK_LENGTH) return this.#fallBackToVoting("this run’s link is too long");
-    updateClassSession(store, () => ({ whyVotesOnly: undefined }));
+    store.getState().phonesFollowRun();
     const shop = getPhoneShop(store.getState());
     this.#sendIfOpen({ kind: "run", run: { link, mark: toCommitMark(progress, playing) } });
     const open = shop && { search: shop.search, takesOrders: shop.takesOrders, isTold: markedShopId === shop.key };
     this.#sendIfOpen({ kind: "shop", shop: open ?? null });
     const customers = shop && (await this.#computeCustomers(shop, frame, progress));
-    updateClassSession(store, () => ({ customers }));
+    store.getState().customersComputed(customers);
   }
 
   async #submitOrders(frame: Frame): Promise<void> {
@@ -132,7 +130,7 @@ export class RunBroadcaster {
   #fallBackToVoting(whyVotesOnly: string): void {
     this.#sendIfOpen({ kind: "shop", shop: null });
     this.#sendIfOpen({ kind: "run", run: null });
-    updateClassSession(this.#services.store, () => ({ whyVotesOnly, customers: undefined }));
+    this.#services.store.getState().phonesCannotFollowRun(whyVotesOnly);
   }
 
   /** A broadcast that finishes after the lecture has ended must not reopen the shop. */

@@ -1,4 +1,5 @@
 /** Saves a lecture's lesson, scene, timers, votes and exercises in the browser, so that it resumes after a reload. */
+
 import * as z from "zod/mini";
 import { deepEqual } from "../../../../base/equality.ts";
 import {
@@ -18,7 +19,7 @@ import {
   type Votes,
 } from "../../../store/lessons/lectureState.ts";
 import { LESSON_PHASES, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { loadBuiltInLesson } from "../lessons/builtInLessons.ts";
 import { deserializeLesson, serializeLesson } from "../lessons/lessonSerialization.ts";

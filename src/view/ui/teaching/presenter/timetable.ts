@@ -3,7 +3,7 @@
 import { findSuggestedLecture } from "../../../../data/lessons/suggestedLectures.ts";
 import { isLessonLoading, type Lecture } from "../../../store/lessons/lectureState.ts";
 import { type LessonProgress, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { type ScheduledLesson, scheduleLecture } from "../lessons/lectureSchedule.ts";
 import type { LectureView } from "./windowChannel.ts";

@@ -1,5 +1,6 @@
 /** Hooks for a presentation: sizes of text, keys, and the connection to the lecturer's window. */
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
+import { syncLessonWithRun } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setHistoryLectureId } from "../../../storage/lectureStorage.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
@@ -7,11 +8,10 @@ import { isExploringLesson, selectLessonProgress } from "../../../store/lessons/
 import { isScreenEnlarged } from "../../../store/lessons/lessonText.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";
-import { closeTopmostLayer, stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
+import { closeTopmostLayer } from "../../shared/actions/dismissibleLayers.ts";
 import { togglePresentation } from "../../shared/actions/fullscreen.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import { type AppServices, useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
-import { syncLessonWithRun } from "../lessons/lessonPlayback.ts";
 import { handleSandboxKey, playOnFirstCommand } from "../lessons/sandbox.ts";
 import { hostClassSession } from "./hostClassSession.ts";
 import { buildLectureView } from "./lectureView.ts";
@@ -56,13 +56,13 @@ export function useProjector(): void {
     if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.blur();
     setSizes();
     // Dark pages are hard to read on a projector, so use the dark theme only if the user chose it explicitly.
-    if (theme === "system") store.setState({ theme: "light" });
+    if (theme === "system") store.getState().chooseTheme("light");
     window.addEventListener("resize", setSizes);
     return () => {
       window.removeEventListener("resize", setSizes);
       root.style.removeProperty("--unit");
       root.style.removeProperty("--grow");
-      store.setState({ theme });
+      store.getState().chooseTheme(theme);
       if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.focus();
     };
   }, [store]);
@@ -82,7 +82,8 @@ function onOtherKey(services: AppServices, key: string): boolean {
   const kept = ALLOWED_ACTIONS.find((action) => action.key === key);
   // Panels are invisible behind a black screen, so there Escape ends the presentation instead of closing one.
   if (key === "Escape" && !isBlack && classSession?.showsCode === true) handlePresenterInput(services, "code");
-  else if (key === "Escape") (isBlack ? stopPresenting : closeTopmostLayer)(services);
+  else if (key === "Escape" && isBlack) services.store.getState().stopPresenting();
+  else if (key === "Escape") closeTopmostLayer(services);
   else if (key === "f") togglePresentation(services);
   else if (key === "l" && lecture !== undefined) void openLecturerWindow(lecture);
   // Ignore other keys while the QR code hides their effect.
@@ -104,7 +105,7 @@ function useKeys(): void {
       isRemoteOnly: () => hasPageShortcuts(services.store.getState()),
       onKey: (key) => onOtherKey(services, key),
     });
-    const stopScreen = onFullscreenExit(() => stopPresenting(services));
+    const stopScreen = onFullscreenExit(() => services.store.getState().stopPresenting());
     return () => {
       stopKeys();
       stopScreen();
@@ -175,10 +176,11 @@ export function usePresentation(): LectureView | undefined {
   const isBegun = useView(({ lecture }) => lecture !== undefined);
   const isLoading = useView(isLessonLoading);
   // biome-ignore lint/correctness/useExhaustiveDependencies: its clock restarts with each chapter
-  useEffect(
-    () => store.setState((state) => ({ lecture: startLectureClocks(state, Date.now()) })),
-    [store, lesson, isBegun, isLoading],
-  );
+  useEffect(() => {
+    const state = store.getState();
+    const clocks = startLectureClocks(state, Date.now());
+    if (clocks !== undefined) state.lectureClocksStarted(clocks);
+  }, [store, lesson, isBegun, isLoading]);
   useLectureAutosave();
   useEffect(() => (isBegun ? hostClassSession(services) : undefined), [services, isBegun]);
   const lecture = useEqualView(buildLectureView);

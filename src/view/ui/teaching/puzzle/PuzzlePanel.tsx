@@ -9,9 +9,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts";
 import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { saveSolvedPuzzle } from "../../../storage/solvedPuzzles.ts";
-import { withViews } from "../../../store/openViews.ts";
 import { isLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
-import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
@@ -81,7 +79,7 @@ function PuzzleHeader({ scenario, place, stage }: AttemptProps) {
           name={leave}
           title={leave}
           Icon={X}
-          onClick={() => void (isPresenting ? stopPresenting : leaveLessons)(services)}
+          onClick={() => (isPresenting ? services.store.getState().stopPresenting() : void leaveLessons(services))}
         />
       )}
     </>
@@ -153,7 +151,7 @@ function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const goOn = () => {
     // On a phone, the side panel hides the goal.
-    if (isPhone) services.store.setState({ isPanelOpen: false });
+    if (isPhone) services.store.getState().closePanel();
     void notifyOnError(services, go);
   };
   usePuzzleKeys(goOn);
@@ -262,7 +260,7 @@ export default function PuzzlePanel() {
   useEffect(() => {
     const { view, openView } = store.getState();
     if (puzzle === undefined) return;
-    if (isOverloadPuzzle(puzzle)) store.setState(withViews(["load"]));
+    if (isOverloadPuzzle(puzzle)) store.getState().startView("load");
     else if (view === "load") openView("stage");
   }, [store, puzzle]);
   useRootAttribute("puzzle", "");

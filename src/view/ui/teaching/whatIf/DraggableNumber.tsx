@@ -2,8 +2,6 @@
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import { type PointerEvent, useRef } from "react";
 import { formatWhatIfValue } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
-import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
-import { setWhatIfValue } from "../../../store/lessons/whatIfState.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";
 
@@ -42,8 +40,7 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
   const slider = useRef<HTMLInputElement>(null);
   if (number === undefined) return null;
   const last = number.values.length - 1;
-  const moveTo = (to: number, goesOn = false) =>
-    updateWhatIf(services, (whatIf) => setWhatIfValue(whatIf, at, to, goesOn));
+  const moveTo = (to: number, goesOn = false) => services.store.getState().chooseWhatIfValue(at, to, goesOn);
   const press = ({ currentTarget, pointerId, clientX, button }: PointerEvent<HTMLElement>) => {
     if (button !== 0) return;
     const { left, width, height } = currentTarget.getBoundingClientRect();

@@ -1,7 +1,6 @@
 /** A what-if question with its draggable values. Once a value changes, the headline shows the answer. */
 import { splitWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
-import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
-import { answerWhatIf, resetWhatIf, selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
+import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
@@ -13,7 +12,8 @@ function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
   const isMoved = useView((state) => selectActiveWhatIf(state) !== undefined);
   const isPresenting = useView((state) => state.isPresenting);
   const isSuggested = useView(({ whatIf }) => whatIf?.suggested !== undefined);
-  const toggle = (): void => updateWhatIf(services, isMoved ? resetWhatIf : answerWhatIf);
+  const toggle = (): void =>
+    isMoved ? services.store.getState().resetWhatIf() : services.store.getState().answerWhatIf();
   const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
   const hint = isPresenting ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
   return (

@@ -2,6 +2,7 @@
  * The Compare view. It replays the same seed and commands under two to six settings, or compares two branches. A
  * separate worker computes the runs while the open run is paused.
  */
+import type { Branch } from "../../../store/timeline/branch.ts";
 import "./compare.css";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
@@ -18,7 +19,6 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { describeDroppedOptions } from "../../../store/leaderless/droppedOptions.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
-import type { Branch } from "../../../store/viewStore.ts";
 import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
@@ -272,7 +272,7 @@ function Comparison(): ReactNode {
   const setUp = open === undefined || order === undefined ? "" : describeSetup(open, chosen, order);
   const choose = (next: CompareChoices) => {
     again();
-    store.setState({ compareChoices: next });
+    store.getState().chooseWhatToCompare(next);
   };
   const choices = open === undefined || isForClass ? undefined : { open, chosen, onChoose: choose };
   return (

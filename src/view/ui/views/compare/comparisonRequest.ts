@@ -15,7 +15,7 @@ import type { ComparedSettings, ComparisonBasis, ComparisonRequest } from "../..
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { findControllerFailoverTime } from "../../../../model/protocol/replication/failoverTime.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
-import type { Branch, BranchName } from "../../../store/viewStore.ts";
+import type { Branch, BranchName } from "../../../store/timeline/branch.ts";
 import { findFaultPeriod } from "./ownFaults.ts";
 
 /** The comparison lengths on offer, in virtual seconds. */

@@ -199,7 +199,7 @@ export default function ConflictRulesView() {
   const isCut = useView(({ cuts }) => cuts.length > 0);
   const endedAt = useView((state) => state.conflict?.at);
   const { store } = services;
-  useEffect(() => store.setState({ seenConflictAt: endedAt }), [store, endedAt]);
+  useEffect(() => store.getState().conflictSeen(endedAt), [store, endedAt]);
   const asked = conflicts?.queryLabel;
   useDigitKeys((digit) => {
     const rule = CONFLICT_RULE_ORDER[digit - 1];

@@ -5,7 +5,6 @@ import { readDrillLink } from "../../../../drill/drillLink.ts";
 import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import { readOpenSetup } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
 import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useHiddenRun } from "../../shared/hooks/useHiddenRun.ts";
@@ -21,7 +20,7 @@ function openLink(services: AppServices, fragment: string): void {
     services.store.getState().closeView();
     services.store.getState().notifyUntilDismissed(read.problem);
   }
-  services.store.setState({ drillLink: undefined });
+  services.store.getState().drillLinkRead();
 }
 
 /** The stage's cluster when the view opened. Undefined while it is read, and if a link or one of the table's runs led here. */
@@ -48,7 +47,7 @@ export default function DrillView(): ReactNode {
   useHiddenRun(services);
   useEffect(() => {
     // Closing a presented view can lead here, and a presentation has no room for the table.
-    if (services.store.getState().isPresenting) stopPresenting(services);
+    if (services.store.getState().isPresenting) services.store.getState().stopPresenting();
   }, [services]);
   useEffect(() => {
     drill.resume();

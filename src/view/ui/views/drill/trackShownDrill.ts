@@ -2,9 +2,10 @@
  * Lets a reload reopen the table while the table or one of its runs is open. The stored link follows the stores
  * instead of a component, because no part of the drill is mounted while a run's card loads or the run is presented.
  */
+
 import type { StoreApi } from "zustand/vanilla";
-import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { saveShownDrill } from "../../../storage/shownDrill.ts";
+import { listUserViews } from "../../../store/layout/layers.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
 import type { DrillState } from "./drillState.ts";
 import { buildDrillFragment } from "./shareDrill.ts";

@@ -3,7 +3,7 @@
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { configOfSetup } from "../../../../drill/clusterSetup.ts";
 import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../../drill/drillTypes.ts";
-import { findOwnRun, isDrillShown } from "../../../controllers/drillNavigation.ts";
+import { isDrillShown } from "../../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { queueRunChange } from "../../../controllers/runChangeQueue.ts";
 import { replaceRun } from "../../../controllers/runLifecycle.ts";
@@ -52,10 +52,8 @@ async function openOnStage(services: AppServices, text: string, id: string, dril
   const scenario = { ...run, drillResult };
   await replaceRun(services, { inputs: run.inputs, at: run.at, scenario, view: "stage" }, "");
   const state = store.getState();
-  if (state.scenario === scenario) {
-    // The run's card already says what was opened and how to return.
-    store.setState({ notice: undefined, selection: undefined, shard: undefined, runBeforeDrill: findOwnRun(state) });
-  } else if (drill.watchedId === id) drill.watchedId = undefined;
+  if (state.scenario === scenario) state.drillRunOpened();
+  else if (drill.watchedId === id) drill.watchedId = undefined;
 }
 
 async function openOrDownload(

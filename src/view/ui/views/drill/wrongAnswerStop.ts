@@ -1,22 +1,17 @@
 /** Stops a run from the drill at its wrong answer, and previews a search that shows it. A preview leaves the run unchanged. */
 
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { setQuery, showSearch } from "../../../controllers/search/search.ts";
 import { createSimilarItemsQuery } from "../../../controllers/search/searchQueries.ts";
 import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../../../store/drillResult.ts";
-import type { SearchQuery } from "../../../store/uiState.ts";
+import type { SearchQuery } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-
-type PanelState = Pick<ViewState, "panel" | "isPanelOpen" | "search" | "query">;
 
 /** A query whose best match is the wrong item: the replica's own copy, or else the item that the replica lacks. */
 async function createQuery({ session }: AppServices, { itemId: id, replicaId }: WrongAnswer): Promise<SearchQuery> {
   const copies = await session.ask("itemCopies", id);
-  const item =
-    copies.find((copy) => copy.replicaId === replicaId)?.searchable ??
-    (await session.ask("items")).find((one) => one.id === id);
+  const item = copies.find((copy) => copy.replicaId === replicaId)?.searchable ?? (await session.ask("item", id));
   if (item === undefined) throw new Error(`The item “${id}” has just been deleted. Search for another item.`);
   return createSimilarItemsQuery(item);
 }
@@ -26,7 +21,7 @@ async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Pr
   if (wrong.isOmitted) {
     // The overview shows the omission, and a panel there would cover the button that continues the run.
     store.getState().showShard(undefined);
-    store.setState({ isPanelOpen: false });
+    store.getState().closePanel();
     return;
   }
   if (store.getState().sharded !== undefined) {
@@ -35,9 +30,7 @@ async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Pr
   }
   const query = await createQuery(services, wrong);
   if (selectShownWrongAnswer(store.getState()) !== wrong) return;
-  store.setState({ comparison: undefined });
-  setQuery(services, query);
-  showSearch(services, { replicaId: wrong.replicaId });
+  store.getState().showWrongAnswer(query, wrong.replicaId);
 }
 
 function hasPlayedPast({ at }: WrongAnswer, now: ViewState, before: ViewState): boolean {
@@ -51,21 +44,13 @@ export function stopAtWrongAnswers(services: AppServices): void {
   if (followedPages.has(services)) return;
   followedPages.add(services);
   const { store } = services;
-  /** The side panel as the user had it, which returns with the user's own run. */
-  let ownPanel: PanelState | undefined;
   store.subscribe((now, before) => {
-    if (ownPanel !== undefined && now.scenario?.drillResult === undefined) {
-      const restored = ownPanel;
-      ownPanel = undefined;
-      store.setState({ ...restored, comparison: undefined });
-    }
     const wrong = selectDrillResult(now)?.wrongAnswer;
     if (wrong === undefined || now.view === "drill") return;
     // Unlike `session.hold`, going back a frame does not keep the user from seeking to a later time.
     if (hasPlayedPast(wrong, now, before)) void seekTo(services, wrong.at);
     if (selectShownWrongAnswer(now) === undefined || selectShownWrongAnswer(before) === wrong) return;
-    const { panel, isPanelOpen, search, query } = now;
-    ownPanel ??= { panel, isPanelOpen, search, query };
+    now.wrongAnswerReached();
     void notifyOnError(services, () => previewWrongAnswer(services, wrong));
   });
 }

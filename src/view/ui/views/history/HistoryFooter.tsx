@@ -8,11 +8,8 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 export function HistoryFooter({ id }: { readonly id: string }): ReactNode {
   const { store } = useServices();
   const lostAt = useView((state) => findLossTimes(state).get(id));
-  const open = (): void => {
-    // The product may so far only have stood in for one with a history.
-    store.setState({ chosenItem: id });
-    store.getState().openWritePanel();
-  };
+  // The product may so far only have stood in for one with a history.
+  const open = (): void => store.getState().writeToItem(id);
   return (
     <div className="buttons medium">
       <Button onClick={open}>Write, read or choose a product</Button>

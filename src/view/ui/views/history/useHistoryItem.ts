@@ -42,10 +42,11 @@ export function useHistoryItem(): HistoryItem {
   const [items, setItems] = useState<readonly Item[]>();
   const [problem, setProblem] = useState<string>();
   const isSettled = chosen !== undefined;
-  const isFollowing = useView((state) => state.isFollowing);
+  const isFollowing = useView((state) => state.layout.isFollowing);
   useEffect(() => {
     // The Write panel would otherwise replace a lesson's product with its own default.
-    if (isFollowing) services.store.setState((state) => ({ chosenItem: selectChosenItem(state) }));
+    const state = services.store.getState();
+    if (isFollowing) state.chooseItem(selectChosenItem(state));
   }, [services, isFollowing]);
   useEffect(() => {
     if (isSettled) return undefined;
@@ -59,7 +60,7 @@ export function useHistoryItem(): HistoryItem {
         const state = store.getState();
         if (selectChosenItem(state) !== undefined || (state.shard ?? 0) !== shard) return;
         const lost = findLossTimes(state);
-        store.setState({ chosenItem: (answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id });
+        state.chooseItem((answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id);
       },
       onProblem: (error) => setProblem(errorMessage(error)),
     });

@@ -4,7 +4,6 @@
  */
 
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import { showSearch } from "../../../controllers/search/search.ts";
 import { findDisagreeingReplicas } from "../../../store/search/searchPair.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
@@ -44,7 +43,7 @@ function SingleMap({ scene, isTold }: MapProps): ReactNode {
   useReportViewReady(true);
   const ask = (position: number) => {
     searchFromMap(scene, { kind: "item", position });
-    showSearch(scene.services);
+    scene.services.store.getState().showSearch();
   };
   return (
     <div className="map-body" data-overlaid={isTold ? "" : undefined}>
@@ -74,11 +73,11 @@ function PairButton({ isPressed }: { readonly isPressed: boolean }): ReactNode {
   const { store } = useServices();
   const [first, second] = useReplicaIds();
   if (first === undefined || second === undefined) return null;
-  const toggle = (): void =>
-    store.setState(({ comparison, mapReplica }) => {
-      const chosen: ReplicaPair = [first, mapReplica === undefined || mapReplica === first ? second : mapReplica];
-      return { mapPair: isPressed ? undefined : ((comparison && findDisagreeingReplicas(comparison)) ?? chosen) };
-    });
+  const toggle = (): void => {
+    const { comparison, mapReplica, chooseMapPair } = store.getState();
+    const chosen: ReplicaPair = [first, mapReplica === undefined || mapReplica === first ? second : mapReplica];
+    chooseMapPair(isPressed ? undefined : ((comparison && findDisagreeingReplicas(comparison)) ?? chosen));
+  };
   return (
     <Button className="map-pair-button inverts" title="Compare replicas" aria-pressed={isPressed} onClick={toggle}>
       <Columns2 size={18} aria-hidden="true" />

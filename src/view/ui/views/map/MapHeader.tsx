@@ -3,9 +3,8 @@
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { setQuery } from "../../../controllers/search/search.ts";
 import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../controllers/search/searchQueries.ts";
-import { EMPTY_QUERY } from "../../../store/uiState.ts";
+import { EMPTY_QUERY } from "../../../store/search/searchState.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { SpacesNote } from "./MapFooter.tsx";
@@ -60,7 +59,7 @@ export function MapHint({ scene, words, hasCross }: MapHintProps) {
   const { store } = scene.services;
   const clear = () => {
     scene.store.setState({ dropped: undefined });
-    setQuery({ store }, EMPTY_QUERY);
+    store.getState().chooseQuery(EMPTY_QUERY);
   };
   return (
     <p className="map-hint large" id={MAP_HINT_ID}>

@@ -5,11 +5,10 @@ import { plural } from "../../../../base/formatText.ts";
 import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { setQuery } from "../../../controllers/search/search.ts";
 import { isSearchedByItem } from "../../../controllers/search/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";
 import { compareResults } from "../../../store/search/searchPair.ts";
-import type { SearchQuery } from "../../../store/uiState.ts";
+import type { SearchQuery } from "../../../store/search/searchState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type AppServices, useView } from "../../shared/hooks/appContext.ts";
 import { MapSearchField } from "./MapSearchField.tsx";
@@ -39,7 +38,7 @@ export async function askForExample(
   const examples = listExampleQueries(model);
   const found = await notifyOnError(services, () => askForPairedSearch(session, pair, examples, k));
   if (found === undefined || store.getState().query !== query) return;
-  setQuery({ store }, found.chosenQuery);
+  store.getState().chooseQuery(found.chosenQuery);
   if (reportsAgreement && compareResults(found.comparison, pair) === "same") {
     notify(
       `${formatNames(pair)} return the same items for all ${plural(examples.length, "sample search", "sample searches")}.`,

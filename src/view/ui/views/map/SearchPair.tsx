@@ -85,7 +85,8 @@ function ReplicaChooser({ pair, id }: { readonly pair: ReplicaPair; readonly id:
   const choose = (name: string): void => {
     const chosen = ids.find((known) => shownName(known) === name) ?? id;
     const other = chosen === first || chosen === second ? id : undefined;
-    if (chosen !== id) store.setState({ mapPair: id === first ? [chosen, other ?? second] : [other ?? first, chosen] });
+    if (chosen !== id)
+      store.getState().chooseMapPair(id === first ? [chosen, other ?? second] : [other ?? first, chosen]);
   };
   const label = id === first ? "First replica" : "Second replica";
   return <SelectField label={label} row value={shownName(id)} choices={ids.map(shownName)} onChoose={choose} />;

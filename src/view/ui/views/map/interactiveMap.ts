@@ -195,7 +195,7 @@ export class InteractiveMap {
     const { model, services } = this.#parts.scene;
     const pointedItem = position === undefined ? undefined : model.ids[position];
     if (services.store.getState().pointedItem === pointedItem) return false;
-    services.store.setState({ pointedItem });
+    services.store.getState().pointAtItem(pointedItem);
     return true;
   }
 

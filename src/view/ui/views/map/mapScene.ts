@@ -42,9 +42,7 @@ export class MapScene {
 
   /** Shows one replica on the main map. Choosing it again shows all replicas. */
   choose(replicaId: ReplicaId): void {
-    this.services.store.setState(({ mapReplica }) => ({
-      mapReplica: mapReplica === replicaId ? undefined : replicaId,
-    }));
+    this.services.store.getState().toggleMapReplica(replicaId);
   }
 
   readonly cancelArranging = (): void => this.#feed.cancelArranging();
@@ -78,6 +76,6 @@ export class MapScene {
     this.#feed.close();
     for (const stop of this.#stops) stop();
     cancelAnimationFrame(this.#request);
-    this.services.store.setState({ pointedItem: undefined });
+    this.services.store.getState().pointAtItem(undefined);
   }
 }

@@ -8,7 +8,7 @@ import type { Point } from "../../../layout/geometry.ts";
 import { toOtherSpace } from "../../../layout/search/embeddingSpaces.ts";
 import { findNearestOnMap } from "../../../layout/search/mapLayout.ts";
 import { placeNearestToFirst } from "../../../layout/search/mapNeighbours.ts";
-import type { SearchQuery } from "../../../store/uiState.ts";
+import type { SearchQuery } from "../../../store/search/searchState.ts";
 import { describeItemState } from "./itemStateText.ts";
 import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 import type { DroppedMarker } from "./mapStore.ts";

@@ -1,10 +1,10 @@
 /** Searches that start on the map: from an item, or from a point between items. */
-import { setQuery } from "../../../controllers/search/search.ts";
+
 import type { Point } from "../../../layout/geometry.ts";
 import { formatList } from "../../../store/format.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import type { SearchQuery } from "../../../store/search/searchState.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import type { SearchQuery } from "../../../store/uiState.ts";
 import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 
@@ -45,6 +45,5 @@ export function searchFromMap({ model, store: chosenIn, services }: MapScene, ch
   const query = buildQuery(model, chosen);
   const dropped = chosen.kind === "place" ? { ...chosen.at, vector: query.vector } : undefined;
   chosenIn.setState({ dropped });
-  setQuery({ store }, query);
-  store.setState({ panel: "search" });
+  state.searchFromMap(query);
 }

@@ -5,7 +5,6 @@ import { useCallback, useEffect, useMemo } from "react";
 import { present } from "../../../../base/assert.ts";
 import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { setQuery } from "../../../controllers/search/search.ts";
 import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import {
@@ -13,7 +12,7 @@ import {
   listScriptedSearches,
   searchCommandToQuery,
 } from "../../../store/lessons/lessonSearches.ts";
-import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import type { MapModel } from "./mapModel.ts";
@@ -67,7 +66,7 @@ export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch |
   const isRevealed = useView((state) => countVisibleSearches(state) > 0);
   const chosen = scenario && (isRevealed ? result.answer?.chosenQuery : EMPTY_QUERY);
   useEffect(() => {
-    if (chosen !== undefined) setQuery({ store }, chosen);
+    if (chosen !== undefined) store.getState().chooseQuery(chosen);
   }, [store, chosen]);
   return result;
 }

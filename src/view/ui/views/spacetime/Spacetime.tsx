@@ -20,7 +20,6 @@ import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
 import { createNarrationContext, useNarrationContext } from "../../shared/hooks/narrationContext.ts";
-import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { CompactCluster } from "../parts/compactCluster/CompactCluster.tsx";
 import { DiagramView } from "./diagramView.ts";
 import { EventList } from "./EventList.tsx";
@@ -171,7 +170,7 @@ function useDiagram(services: AppServices, diagram: SpacetimeStore) {
 
 function select({ store }: AppServices, diagram: SpacetimeStore, spacetimeSelection: DiagramSelection): void {
   diagram.setState({ isFollowing: false });
-  store.setState({ spacetimeSelection });
+  store.getState().selectInSpacetime(spacetimeSelection);
 }
 
 /** Selects the thing that was clicked. The playhead moves to an event; a message is also highlighted on the stage. */
@@ -208,7 +207,6 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
   const answer = useStore(diagram, (state) => state.answer);
   const askWhy = useView((state) => state.askWhy);
   const hasStage = useView(({ view }) => view === "both") && !isNarrow;
-  useRootAttribute("diagram", "");
   useExplanations(services, diagram);
   useRevealExplainedEvent(diagram, view);
   const context = useNarrationContext();

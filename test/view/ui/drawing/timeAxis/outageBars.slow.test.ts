@@ -82,7 +82,7 @@ it("shows which shards have an outage, and only its own in an open shard", async
     "Shard C",
     "Shard F",
   ]);
-  store.setState({ shard: 3 });
+  store.patchState({ shard: 3 });
   await session.showShard(3);
   await expect.poll(() => store.getState().allShards).toBeUndefined();
   expect(describeOutagesAt(bars(), seconds(10), END)).toEqual([]);

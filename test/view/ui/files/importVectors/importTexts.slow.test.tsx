@@ -1,4 +1,5 @@
 // Imports texts through the dialog, and types queries and writes for them.
+
 import { act, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import {
@@ -9,8 +10,8 @@ import {
 import type { EmbeddingService } from "../../../../../src/data/texts/embeddingService.ts";
 import { lexicalEmbedder, type TextEmbedder } from "../../../../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../../../../src/data/texts/textFile.ts";
-import { setQuery, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
-import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import { setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";
 import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
@@ -194,7 +195,11 @@ describe("a run of texts", () => {
     const app = await openRun(standInModel, service);
     act(() => void setTextQuery(app.services, "hat"));
     expect(screen.getByText(/^Waiting for all-MiniLM/)).toBeVisible();
-    act(() => (changed === "query" ? setQuery(app, EMPTY_QUERY) : app.store.setState({ config: aConfig(3) })));
+    act(() =>
+      changed === "query"
+        ? app.store.getState().chooseQuery(EMPTY_QUERY)
+        : app.store.patchState({ config: aConfig(3) }),
+    );
     await load();
     expect(app.store.getState()).toMatchObject({ query: { text: "" }, search: { pendingText: undefined } });
   });
@@ -203,7 +208,7 @@ describe("a run of texts", () => {
     const { service, load } = withSlowModel();
     const app = await openRun(standInModel, service);
     const { vector } = await standInModel.embed("old");
-    act(() => setQuery(app, { ...EMPTY_QUERY, text: "old", label: "old", vector }));
+    act(() => app.store.getState().chooseQuery({ ...EMPTY_QUERY, text: "old", label: "old", vector }));
     await app.user.type(app.field, "hat");
     await click(app, "Send from c1");
     await app.user.type(app.field, "cap");

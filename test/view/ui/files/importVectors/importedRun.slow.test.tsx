@@ -10,7 +10,6 @@ import {
 } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
-import { openResult } from "../../../../../src/view/controllers/search/search.ts";
 import { PollingPanel } from "../../../../support/renderPanel.tsx";
 import { anUnwrittenItem } from "../../../../support/writePanel.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
@@ -136,7 +135,7 @@ describe("a run with imported vectors", () => {
       frame: frameOf(table.data),
       comparison,
     });
-    act(() => openResult({ store }, undefined));
+    act(() => store.getState().openResult(undefined));
     expect(await screen.findByRole("article", { name: "größe 0" })).toBeVisible();
     await user.type(screen.getByRole("textbox", { name: "Find another item" }), "row-41");
     await user.click(await screen.findByRole("button", { name: /row-41/ }));

@@ -81,7 +81,7 @@ describe("imported vectors", () => {
     // Starting another run clears the redo stack.
     await open(inputsOf("colours", 3));
     await picture();
-    store.setState({ undoRuns: [] });
+    store.patchState({ undoRuns: [] });
     await vi.advanceTimersByTimeAsync(2 * UNLOAD_DELAY_MS);
     expect(isDatasetInMemory(table.data)).toBe(false);
   });
@@ -97,7 +97,10 @@ describe("imported vectors", () => {
     const { services, store, open, picture } = await aPage();
     await withVectors(services, table, () => open(inputsOf(table.data)));
     await open(inputsOf("products"));
-    store.setState({ undoRuns: [], branches: [{ id: 7, name: "own", inputs: inputsOf(table.data), at: seconds(6) }] });
+    store.patchState({
+      undoRuns: [],
+      branches: [{ id: 7, name: "own", inputs: inputsOf(table.data), at: seconds(6) }],
+    });
     await picture();
     await vi.advanceTimersByTimeAsync(2 * UNLOAD_DELAY_MS);
     expect(isDatasetInMemory(table.data)).toBe(true);

@@ -6,10 +6,10 @@ import { closeTopmostLayer } from "../../../../../src/view/ui/shared/actions/dis
 import { chooseFromMainMenu } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 
-function openIn({ overlays, view, isPanelOpen, isTimelineOpen }: ViewState): readonly string[] {
+function openIn({ overlays, view, panelMode, isTimelineOpen }: ViewState): readonly string[] {
   return [
     ...(isTimelineOpen ? ["foot"] : []),
-    ...(isPanelOpen ? ["panel"] : []),
+    ...(panelMode !== "closed" ? ["panel"] : []),
     ...(view === "stage" ? [] : [view]),
     ...overlays.map(() => "overlay"),
   ];
@@ -17,7 +17,7 @@ function openIn({ overlays, view, isPanelOpen, isTimelineOpen }: ViewState): rea
 
 it("closes only the last thing opened on Escape, even from a text field", async () => {
   const { user, store } = await renderApp({ shows: "plain" });
-  act(() => store.setState({ isTimelineOpen: true, view: "map" }));
+  act(() => store.patchState({ isTimelineOpen: true, view: "map" }));
   await user.keyboard("/");
   await waitFor(() => expect(screen.getByRole("textbox", { name: /^Search/ })).toHaveFocus());
   await user.click(screen.getByRole("button", { name: "Menu" }));
@@ -49,11 +49,11 @@ it("hides the next-step button on Escape once nothing else is open, and can rest
 
 it("closes overlays before leaving a presentation", async () => {
   const { services, store } = await renderApp({ shows: "plain" });
-  act(() => store.setState({ isPresenting: true }));
+  act(() => store.getState().startPresenting());
   // A presentation closes the panel as it begins.
-  act(() => store.setState({ isPanelOpen: true }));
+  act(() => store.patchState({ panelMode: "open" }));
   act(() => closeTopmostLayer(services));
-  expect(store.getState()).toMatchObject({ isPanelOpen: false, isPresenting: true });
+  expect(store.getState()).toMatchObject({ panelMode: "closed", isPresenting: true });
   act(() => closeTopmostLayer(services));
   expect(store.getState().isPresenting).toBe(false);
 });

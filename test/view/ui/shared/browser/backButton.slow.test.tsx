@@ -47,12 +47,12 @@ it("closes the last thing opened, and leaves the page when nothing is open", asy
   act(() => store.getState().openDialog({ kind: "keys" }));
   await screen.findByRole("dialog", { name: "Keyboard shortcuts" });
   await go(-1);
-  await expectState({ dialog: undefined, overlays: [], isPanelOpen: true });
+  await expectState({ dialog: undefined, overlays: [], panelMode: "open" });
   await go(-1);
-  await expectState({ isPanelOpen: false });
+  await expectState({ panelMode: "closed" });
   // A layer that was closed in another way must not cost a press of Back.
   act(() => store.getState().openPanel("write"));
-  act(() => store.setState({ isPanelOpen: false }));
+  act(() => store.getState().closePanel());
   expect(isLeft()).toBe(false);
   await go(-1);
   await waitFor(() => expect(isLeft()).toBe(true));
@@ -60,13 +60,13 @@ it("closes the last thing opened, and leaves the page when nothing is open", asy
 
 it("adds entries as layers open, because browsers skip entries added after Back", async () => {
   const { store, go, isLeft, pushState, expectState } = await renderWithHistory();
-  act(() => store.setState({ isTimelineOpen: true, isPanelOpen: true }));
+  act(() => store.patchState({ isTimelineOpen: true, panelMode: "open" }));
   // Selections and notices get no history entry.
   act(() => store.getState().select({ kind: "replica", replicaId: r1 }));
   act(() => store.getState().notify("Something."));
   expect(pushState).toHaveBeenCalledTimes(2);
   await go(-1);
-  await expectState({ isTimelineOpen: true, isPanelOpen: false });
+  await expectState({ isTimelineOpen: true, panelMode: "closed" });
   await go(-1);
   await expectState({ isTimelineOpen: false });
   expect(pushState).toHaveBeenCalledTimes(2);
@@ -75,11 +75,11 @@ it("adds entries as layers open, because browsers skip entries added after Back"
 
 it("shows an error that occurs while a layer closes, and keeps working", async () => {
   const { store, go, isLeft, expectState } = await renderWithHistory();
-  const close = vi.fn(() => store.setState({ overlays: [] }));
+  const close = vi.fn(() => store.patchState({ overlays: [] }));
   close.mockImplementationOnce(() => {
     throw new Error("The menu is stuck.");
   });
-  act(() => store.setState({ overlays: [close] }));
+  act(() => store.patchState({ overlays: [close] }));
   await go(-1);
   await screen.findByText("That did not work: The menu is stuck.");
   // The layer is still open, so it gets its entry back.
@@ -98,7 +98,7 @@ it("returns from a replayed violation", async () => {
     from: ZERO,
     wasPlaying: false,
   } as const;
-  act(() => store.setState({ shownViolation }));
+  act(() => store.patchState({ shownViolation }));
   await go(-1);
   await expectState({ shownViolation: undefined });
   expect(isLeft()).toBe(false);

@@ -31,7 +31,7 @@ afterEach(() => {
 
 async function openTab(state: Partial<ReturnType<ViewStore["getState"]>> = {}): Promise<ViewStore> {
   const store = createViewStore();
-  store.setState(state);
+  store.patchState(state);
   await enableOfflineSupport(store);
   return store;
 }
@@ -52,7 +52,7 @@ describe("a tab that loads a newer version", () => {
     const first = await openTab({ isPresenting: true });
     expect(said(first)).toBeUndefined();
     const second = await openTab({ isPresenting: true });
-    second.setState({ isPresenting: false });
+    second.getState().stopPresenting();
     expect(said(second)).toBe(TAKEN);
     expect(said(await openTab())).toBeUndefined();
   });
@@ -75,7 +75,7 @@ it("restores the update notice after another notice, until it is dismissed", asy
   const store = await openTab({ isPresenting: true });
   const { notify, dismissNotice } = store.getState();
   worker.dispatchEvent(new MessageEvent("message", { data: [other] }));
-  store.setState({ isPresenting: false });
+  store.patchState({ isPresenting: false });
   notify("This is the plain cluster.", "undo");
   expect(said(store)).toBe("This is the plain cluster.");
   dismissNotice();

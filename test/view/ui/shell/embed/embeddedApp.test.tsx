@@ -73,11 +73,11 @@ describe("the embedded app", () => {
       step: "answered" as const,
       guesses: begun.guesses.map(() => guess),
     });
-    act(() => store.setState({ scenario, lessonProgress: answered(2) }));
+    act(() => store.patchState({ scenario, lessonProgress: answered(2) }));
     expect(await screen.findByText("r2", { exact: false, selector: "[data-yours]" })).toHaveTextContent(
       "Your guess: r2",
     );
-    act(() => store.setState({ lessonProgress: answered(3) }));
+    act(() => store.patchState({ lessonProgress: answered(3) }));
     expect(await screen.findByText("r3", { exact: false, selector: "[data-right]" })).toHaveTextContent(
       "Your guess: r3",
     );
@@ -91,7 +91,7 @@ describe("the embedded app", () => {
       if ("problem" in scenario) throw new Error(scenario.problem);
       const { lesson } = scenario;
       const plan = lesson.scenes.map(() => ({ at: ZERO, answer: undefined }));
-      act(() => store.setState({ scenario, lessonProgress: createLessonProgress(lesson, plan) }));
+      act(() => store.patchState({ scenario, lessonProgress: createLessonProgress(lesson, plan) }));
     };
     open("what-is-an-embedding");
     expect(await screen.findByRole("region", { name: "Embedding map" })).toBeVisible();
@@ -105,7 +105,7 @@ describe("the embedded app", () => {
     await screen.findByRole("heading", { level: 2 });
     void openSearch({ store });
     expect(await screen.findByText(/“Open full page” to see it/)).toBeVisible();
-    expect(store.getState().isPanelOpen).toBe(false);
+    expect(store.getState().panelMode).toBe("closed");
   });
 });
 

@@ -1,4 +1,5 @@
 // Checks that screen reader announcements describe the current state, and are cleared when it changes.
+
 import { act, render, screen, waitFor } from "@testing-library/react";
 import type { ReactNode } from "react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
@@ -6,7 +7,7 @@ import { type Micros, seconds } from "../../../../../src/base/units.ts";
 import type { UserSearch } from "../../../../../src/model/protocol/requests/receipt.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
 import { FrameSource } from "../../../../../src/view/store/frameSource.ts";
-import { EMPTY_QUERY, type SearchQuery } from "../../../../../src/view/store/uiState.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../../../../src/view/store/search/searchState.ts";
 import { createViewStore, type ViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { LiveRegion } from "../../../../../src/view/ui/shell/notices/LiveRegion.tsx";
@@ -43,20 +44,20 @@ function compared(at: Micros): SearchComparison {
 describe("announced search results", () => {
   it("belong to the current query and state their time", () => {
     const store = createViewStore();
-    store.setState({ query: query("warm jacket") });
-    const answer = () => store.setState((state) => ({ answeredQuery: state.query }));
+    store.patchState({ query: query("warm jacket") });
+    const answer = () => store.patchState((state) => ({ answeredQuery: state.query }));
     answer();
     const { rerender } = render(within(store, <ResultsAnnouncer comparison={compared(seconds(5))} />));
     const region = screen.getByRole("status");
     expect(region).toHaveTextContent("Results for “warm jacket” at 5.000 s: r1 correct.");
-    act(() => store.setState({ query: query("sharp knife") }));
+    act(() => store.patchState({ query: query("sharp knife") }));
     expect(region).toBeEmptyDOMElement();
     act(() => {
       answer();
       rerender(within(store, <ResultsAnnouncer comparison={compared(seconds(6))} />));
     });
     expect(region).toHaveTextContent("Results for “sharp knife” at 6.000 s: r1 correct.");
-    act(() => store.setState(({ travelled }) => ({ travelled: { ...travelled, branch: travelled.branch + 1 } })));
+    act(() => store.patchState(({ travelled }) => ({ travelled: { ...travelled, branch: travelled.branch + 1 } })));
     expect(region).toBeEmptyDOMElement();
   });
 });
@@ -83,9 +84,9 @@ describe("the live region", () => {
   /** Renders the live region, and waits for it to announce a search result. */
   async function said() {
     const store = createViewStore();
-    store.setState({ query: query("warm jacket") });
+    store.patchState({ query: query("warm jacket") });
     const { container } = render(within(store, <LiveRegion />));
-    store.setState({ searches: [answered] });
+    store.patchState({ searches: [answered] });
     act(() => vi.advanceTimersByTime(2_000));
     await waitFor(() => expect(container).toHaveTextContent("r1 answered with nothing."));
     return { store, container };
@@ -97,7 +98,7 @@ describe("the live region", () => {
     ["another run is opened", { runId: 2 }],
   ])("clears immediately when %s", async (_, change) => {
     const { store, container } = await said();
-    act(() => store.setState(change));
+    act(() => store.patchState(change));
     expect(container).toHaveTextContent(/^$/);
   });
 
@@ -105,7 +106,7 @@ describe("the live region", () => {
     const { store } = await renderApp({ shows: "plain" });
     const region = document.querySelector(".only-read[aria-live]");
     const turn = (replicaId: typeof r1) => {
-      act(() => store.setState(({ feed }) => ({ feed: [...feed, done({ kind: "pause", replicaId })] })));
+      act(() => store.patchState(({ feed }) => ({ feed: [...feed, done({ kind: "pause", replicaId })] })));
       act(() => vi.advanceTimersByTime(2_000));
     };
     turn(r1);

@@ -38,7 +38,7 @@ describe("the command palette", () => {
   it("does not replace a dialog with unfinished work", async () => {
     const { user, store } = await renderApp();
     await user.keyboard(`p${CTRL_K}`);
-    expect(store.getState()).toMatchObject({ panel: "partition", isPanelOpen: true });
+    expect(store.getState().layout.sidePanel).toBe("partitionForm");
   });
 
   it("says why an action is unavailable, and stays open", async () => {

@@ -1,4 +1,5 @@
 // A result's page on a real session. Its similarities are recomputed from the vectors that the replicas return.
+
 import { act, render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import type { ReactNode } from "react";
@@ -8,17 +9,10 @@ import { clientId, type ReplicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { registerLoadedTable, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
-import {
-  openResult,
-  previewClient,
-  sendSearch,
-  setQuery,
-  setTextQuery,
-  updateSearch,
-} from "../../../../../src/view/controllers/search/search.ts";
+import { previewClient, sendSearch, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import { formatSimilarity } from "../../../../../src/view/narration/search/similarityText.ts";
-import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import { AppContext, useView } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import SearchPanel from "../../../../../src/view/ui/shell/panels/search/SearchPanel.tsx";
 import { useSearchPolling } from "../../../../../src/view/ui/shell/panels/search/useSearchPolling.ts";
@@ -217,8 +211,8 @@ it("opens a result of a search that was sent to all shards", async () => {
 it("shows the item and its recommendations without a query", async () => {
   const page = await search(compileInputs(QUIET));
   act(() => {
-    setQuery(page, EMPTY_QUERY);
-    openResult(page, undefined);
+    page.store.getState().chooseQuery(EMPTY_QUERY);
+    page.store.getState().openResult(undefined);
   });
   await screen.findByRole("list", { name: "You might also like" });
   expect(getRow("result")).toBeNull();
@@ -230,8 +224,8 @@ it("shows no vectors and neither button while a lesson asks", async () => {
   const scenario = lessonNamed("one-search-twice");
   const lessonProgress = await initialLessonProgress(scenario);
   act(() => {
-    page.store.setState({ scenario, lessonProgress });
-    updateSearch(page, { lesson: { hidesMarks: false } });
+    page.store.patchState({ scenario, lessonProgress });
+    page.store.patchState(({ search }) => ({ search: { ...search, lesson: { hidesMarks: false } } }));
   });
   await screen.findByRole("article");
   expect(getRow("result")).toBeNull();

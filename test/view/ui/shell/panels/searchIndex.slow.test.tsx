@@ -8,7 +8,6 @@ import type { SearchIndexConfig } from "../../../../../src/model/protocol/config
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { DivergentQuery, IndexReport, SearchPath } from "../../../../../src/model/protocol/search/indexReports.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { setQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { StageCards } from "../../../../../src/view/ui/shell/notices/StageCards.tsx";
 import { reportInterval } from "../../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
@@ -211,7 +210,7 @@ describe("the search path", () => {
     });
     app.session.searchPathNow = path;
     await act(async () =>
-      setQuery(app, {
+      app.store.getState().chooseQuery({
         text: "shoe",
         label: "shoe",
         vector: new Float32Array([1]),
@@ -249,7 +248,7 @@ describe("the search path", () => {
     });
     app.session.answers.searchPath = searchPath;
     await act(async () =>
-      setQuery(app, {
+      app.store.getState().chooseQuery({
         text: "shoe",
         label: "shoe",
         vector: new Float32Array([1]),

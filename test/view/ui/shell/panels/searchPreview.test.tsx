@@ -8,9 +8,8 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { loadWordTable } from "../../../../../src/data/wordVectors/wordTable.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { openResult, setQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { createTextQuery } from "../../../../../src/view/controllers/search/searchQueries.ts";
-import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
 import {
   aClient,
@@ -99,15 +98,15 @@ describe("the search preview", () => {
     expect(session.searches).toHaveLength(1);
     await user.keyboard("{Escape}");
     expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
-    expect(store.getState().isPanelOpen).toBe(false);
+    expect(store.getState().panelMode).toBe("closed");
     expect(session.commands, "a look at a client is no part of the run").toEqual([]);
   });
 
   it("lets typing replace an example query that arrives after focus", async () => {
     const { user, store } = await opened();
     const example = store.getState().query;
-    act(() => setQuery({ store }, EMPTY_QUERY));
-    act(() => setQuery({ store }, example));
+    act(() => store.getState().chooseQuery(EMPTY_QUERY));
+    act(() => store.getState().chooseQuery(example));
     await user.keyboard("tent");
     expect(getPanel().getByRole("textbox")).toHaveValue("tent");
     await waitFor(() => expect(store.getState().query.text).toBe("tent"));
@@ -167,7 +166,7 @@ describe("the search preview", () => {
     const { store } = await opened();
     expect(getVerdict()).toHaveTextContent("stale data on r2");
     expect(getVerdict()).toHaveAttribute("data-state", "failed");
-    act(() => store.setState({ search: { page: "results", lesson: { hidesMarks: true } } }));
+    act(() => store.patchState({ search: { page: "results", lesson: { hidesMarks: true } } }));
     expect(getVerdict()).toHaveAttribute("data-state", "intact");
   });
 
@@ -207,24 +206,24 @@ describe("the search preview", () => {
     const comparison = await run.ask("search", vector, 5);
     const { store, emit } = await renderApp({ frame, shows: "plain", comparison });
     const search = { page: "results" as const, clientId: c2, sent: { clientId: c2, label: "", at: seconds(5) } };
-    act(() => store.setState({ panel: "search", isPanelOpen: true, query: usual }));
+    act(() => store.patchState({ panel: "search", panelMode: "open", query: usual }));
     expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
     const item = present(comparison.truth[0], "the order").item;
-    act(() => store.setState({ search: { page: "options" } }));
+    act(() => store.patchState({ search: { page: "options" } }));
     expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent("r2: 1 at risk");
     expect(getPanel().queryByText(/lost|permanent/)).toBeNull();
-    act(() => openResult({ store }, item));
+    act(() => store.getState().openResult(item));
     expect(
       await getPanel().findByText("The latest write of this item was acknowledged, but is at risk."),
     ).toBeVisible();
     expect(getPanel().queryByText(/lost/)).toBeNull();
-    act(() => store.setState({ search }));
+    act(() => store.patchState({ search }));
     await waitFor(() => expect(getPanel().getByText("at risk")).toBeVisible());
     await run.seek(seconds(9));
     await emit(await run.pull());
     expect(store.getState().pendingLosses).toBe(0);
     expect(getPanel().getByText("at risk")).toBeVisible();
-    for (const isPanelOpen of [false, true]) act(() => store.setState({ isPanelOpen }));
+    for (const panelMode of ["closed", "open"] as const) act(() => store.patchState({ panelMode }));
     expect(await getPanel().findByText("at risk")).toBeVisible();
   });
 
@@ -237,7 +236,7 @@ describe("the search preview", () => {
 
   it("shows the colour of the write that a wrong result waits for, as a protocol mark", async () => {
     const { store } = await opened();
-    act(() => store.setState({ showsProtocolMarks: true }));
+    act(() => store.patchState({ showsProtocolMarks: true }));
     const colours = getPanel()
       .getAllByRole("listitem")
       .map((row) => within(row).queryByTitle("The write that this replica lacks")?.style.background);
@@ -249,7 +248,7 @@ describe("the search preview", () => {
     const { store } = await opened();
     for (const name of ["r1 correct", "r2 2 stale", "r3 correct"])
       expect(getPanel().getByRole("tab", { name })).toBeVisible();
-    act(() => store.setState({ search: { page: "results" as const, clientId: c2, lesson: { hidesMarks: true } } }));
+    act(() => store.patchState({ search: { page: "results" as const, clientId: c2, lesson: { hidesMarks: true } } }));
     for (const name of ["r1", "r2", "r3"]) expect(getPanel().getByRole("tab", { name })).toBeVisible();
     expect(getPanel().queryByText(/Downpour|sees/)).toBeNull();
   });
@@ -259,7 +258,7 @@ describe("the search preview", () => {
     await user.click(getPanel().getByRole("tab", { name: /^r1/ }));
     const now = twoOnTheirWay();
     const answers = now.answers.map((answer) => (answer.replicaId === r1 ? { ...answer, alive: false } : answer));
-    act(() => store.setState({ comparison: { ...now, answers } }));
+    act(() => store.patchState({ comparison: { ...now, answers } }));
     expect(words().getByRole("heading", { name: "r1 is down." })).toBeVisible();
     expect(getPanel().getByRole("tab", { name: "r1 down", selected: true })).toBeVisible();
     expect(getPanel().getByRole("tab", { name: "r3 correct" })).toBeVisible();
@@ -283,9 +282,9 @@ describe("the search preview", () => {
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     await act(async () =>
-      store.setState({ panel: "search", isPanelOpen: true, search: { page: "results" as const, clientId: c2 } }),
+      store.patchState({ panel: "search", panelMode: "open", search: { page: "results" as const, clientId: c2 } }),
     );
-    await act(async () => setQuery({ store }, usual));
+    await act(async () => store.getState().chooseQuery(usual));
     const line = await getPanel().findByText("client c2 would wait for r2.");
     expect(line).toBeVisible();
     expect(line.parentElement).toHaveAttribute("aria-live", "polite");
@@ -297,7 +296,7 @@ describe("the search preview", () => {
     const field = getPanel().getByRole("textbox");
     await user.clear(field);
     await user.type(field, "red");
-    act(() => setQuery({ store }, usual));
+    act(() => store.getState().chooseQuery(usual));
     expect(field).toHaveValue("red");
     await waitFor(() => expect(store.getState().query.text).toBe("red"));
   });
@@ -332,9 +331,11 @@ describe("the search preview", () => {
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     await act(async () =>
-      store.setState({ panel: "search", isPanelOpen: true, search: { page: "results" as const, clientId: c2 } }),
+      store.patchState({ panel: "search", panelMode: "open", search: { page: "results" as const, clientId: c2 } }),
     );
-    await act(async () => setQuery({ store }, { ...store.getState().query, vector: new Float32Array([1, 0]) }));
+    await act(async () =>
+      store.getState().chooseQuery({ ...store.getState().query, vector: new Float32Array([1, 0]) }),
+    );
     expect(await words().findByRole("heading", { name: "No answer for client c2." })).toBeVisible();
     expect(getPanel().getByRole("tab", { name: "r1 correct" })).toBeVisible();
   });

@@ -13,7 +13,6 @@ import {
 } from "../../../../../src/model/protocol/replication/replicaContents.ts";
 import type { ReplicaFrame } from "../../../../../src/model/protocol/replication/replicaFrame.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { openResult } from "../../../../../src/view/controllers/search/search.ts";
 import { c1, cutsBetween, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { chooseView } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
@@ -229,7 +228,7 @@ describe("the product page", () => {
       asked.items += 1;
       return listed();
     };
-    act(() => openResult(app, undefined));
+    act(() => app.store.getState().openResult(undefined));
     const panel = within(screen.getByRole("region", { name: "Search panel" }));
     await panel.findByRole("article");
     return { ...app, panel, asked };
@@ -377,9 +376,9 @@ describe("the map", () => {
   it("opens the panel for a search, and restores focus when it closes", async () => {
     const { user, store } = await mapped();
     const list = within(screen.getByRole("region", { name: "Items on the map" }));
-    act(() => store.setState({ isPanelOpen: false }));
+    act(() => store.getState().closePanel());
     await user.click(list.getByRole("button", { name: /Oak boot/ }));
-    expect(store.getState()).toMatchObject({ panel: "search", isPanelOpen: true });
+    expect(store.getState()).toMatchObject({ panel: "search", panelMode: "open" });
     await user.click(screen.getByRole("button", { name: "Back to the cluster" }));
     await waitFor(() => expect(screen.getByRole("button", { name: "View: Cluster" })).toHaveFocus());
   });

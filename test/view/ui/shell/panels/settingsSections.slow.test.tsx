@@ -66,7 +66,7 @@ it.each([
 ])("unfolds and focuses the target of %j", async (request, role, name) => {
   const app = await renderPanel();
   await openSettings(app, "Run");
-  act(() => app.store.setState(request));
+  act(() => app.store.patchState(request));
   expect(await screen.findByRole(role, { name })).toHaveFocus();
 });
 

@@ -7,7 +7,6 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { HostedShardedRun } from "../../../../../src/host/hostedShardedRun.ts";
 import { mirrorOf } from "../../../../../src/model/observers/replication/replicaMirror.ts";
-import { setQuery, updateSearch } from "../../../../../src/view/controllers/search/search.ts";
 import { createSimilarItemsQuery } from "../../../../../src/view/controllers/search/searchQueries.ts";
 import { formatSimilarity } from "../../../../../src/view/narration/search/similarityText.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
@@ -53,7 +52,7 @@ async function previewDeadShard() {
   );
   const app = await renderApp({ frame: { ...captureShardedFrame(run), playing: false }, shows: "plain" });
   Object.assign(app.session.answers, { shardSearch, mergedItems });
-  act(() => setQuery(app, createSimilarItemsQuery(like)));
+  act(() => app.store.getState().chooseQuery(createSimilarItemsQuery(like)));
   await app.user.keyboard("/");
   await screen.findByRole("list", { name: "Results" });
   return { ...app, run, items, like };
@@ -82,7 +81,7 @@ it("shows what a dead shard costs, and the same rows for a sent search", async (
   const sent = { clientId: present(search.clientId, "a client"), at: run.at, label: query.label };
   runAfter(run, 3, { kind: "search", client: sent.clientId, values, k: 5 });
   await emit(captureShardedFrame(run));
-  act(() => updateSearch({ store }, { sent }));
+  act(() => store.getState().chooseSentSearch(sent));
   await screen.findByText(/heard from 5 of 6 shards/);
   await waitFor(() => expect(listRows()).toEqual(rows));
   // A later search makes the run forget these items.
@@ -103,7 +102,7 @@ it("never lists the results of a recent search or of the previous query", async 
   await user.click(screen.getByRole("button", { name: "Back to the results" }));
   expect(listRows()).toEqual(rows);
   session.answers.shardSearch = () => new Promise(() => undefined);
-  act(() => setQuery({ store }, createSimilarItemsQuery(present(items[1], "another item"))));
+  act(() => store.getState().chooseQuery(createSimilarItemsQuery(present(items[1], "another item"))));
   expect(screen.queryByRole("list", { name: "Results" })).toBeNull();
 });
 

@@ -5,7 +5,7 @@ import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { sendSearch, setTextQuery, showSearch } from "../../../../../src/view/controllers/search/search.ts";
+import { sendSearch, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { formatProductValue } from "../../../../../src/view/narration/search/productNotes.ts";
 import { formatSimilarity } from "../../../../../src/view/narration/search/similarityText.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
@@ -30,7 +30,7 @@ async function openPanel(cluster: object) {
   await page.session.open(compileStaleJackets(cluster), seconds(2));
   await vi.waitFor(() => expect(page.store.getState()).toMatchObject({ runId: 2, virtualNow: seconds(2) }));
   await setTextQuery(page, "warm jacket for rain");
-  showSearch(page, { clientId: clientId(3) });
+  page.store.getState().showSearch({ clientId: clientId(3) });
   render(
     <AppContext value={page}>
       <Panel />

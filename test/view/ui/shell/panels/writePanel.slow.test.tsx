@@ -4,7 +4,6 @@ import { expect, it } from "vitest";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import type { Receipt } from "../../../../../src/model/protocol/requests/receipt.ts";
-import { closePartitionPanel, openPartitionForm } from "../../../../../src/view/controllers/faults/partitionForm.ts";
 import { aConfig, c1, c2, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
 import { renderPanel } from "../../../../support/renderPanel.tsx";
@@ -19,7 +18,7 @@ const field = (name: string): HTMLElement => screen.getByRole("textbox", { name 
 async function opened(options: RenderOptions = {}): Promise<RenderedPart> {
   const app = await renderPanel({ shows: "plain", ...options });
   act(() => {
-    app.store.setState({ chosenItem: followed.id });
+    app.store.patchState({ chosenItem: followed.id });
     app.store.getState().openWritePanel();
   });
   await app.emit({ followed });
@@ -120,13 +119,13 @@ it.each([
 
 it("follows through other panels and a new run, until the side panel closes", async () => {
   const { user, store, emit } = await opened();
-  act(() => openPartitionForm(store, true));
-  act(() => closePartitionPanel(store));
+  act(() => store.getState().openPartitionForm());
+  act(() => store.getState().uncoverPanel());
   act(() => store.getState().openPanel("events"));
   await emit({ runId: healthyTrio.runId + 1 });
-  expect(store.getState()).toMatchObject({ isFollowing: true, chosenItem: "p-001" });
+  expect(store.getState()).toMatchObject({ layout: { isFollowing: true }, chosenItem: "p-001" });
   await user.click(button("Close the panel"));
-  expect(store.getState().isFollowing).toBe(false);
+  expect(store.getState().layout.isFollowing).toBe(false);
 });
 
 it("writes a colour from the picker's value", async () => {

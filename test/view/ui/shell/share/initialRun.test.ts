@@ -146,7 +146,7 @@ describe("the initial run", () => {
     const { page } = await aPageWithHistory();
     const saver = await RunSaver.open(page, false, createBrowserPlatform());
     const scenario = lessonNamed("one-write");
-    page.store.setState({ scenario, loadingScenario: scenario });
+    page.store.patchState({ scenario, loadingScenario: scenario });
     await saver.autosave();
 
     const address = { ...nowhere, search: "?lesson=one-write" };

@@ -75,7 +75,7 @@ describe("a shared run", () => {
     const { inputs } = await here.session.inputs();
     const commands = [{ at: seconds(3), command: { kind: "crash", replicaId: replicaId(1) } }] as const;
     const kept = { id: 7, name: "With a crash", inputs: { ...inputs, commands }, at: seconds(4) };
-    here.store.getState().adoptBranches([kept], { id: 8, name: "Without" });
+    here.store.patchState({ branches: [kept], currentBranch: { id: 8, name: "Without" } });
     here.store.getState().openPanel("events");
     const { content } = await pauseAndCaptureRun(here);
     await openRunContent(there, sent(content), true);
@@ -84,7 +84,7 @@ describe("a shared run", () => {
     expect(currentBranch.name).toBe("Without");
     expect(panel).toBe("events");
     // The link selects the tab without opening the side panel.
-    expect(there.store.getState().isPanelOpen).toBe(false);
+    expect(there.store.getState().panelMode).toBe("closed");
     expect(undoRuns).toHaveLength(1);
   });
 

@@ -6,24 +6,18 @@ import { clientId } from "../../../../../src/base/ids.ts";
 import type { RunContent } from "../../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
 import { MAX_SAVED_QUERY_LENGTH } from "../../../../../src/data/link/savedSelection.ts";
-import {
-  openResult,
-  openSearch,
-  setQuery,
-  setTextQuery,
-  showSearch,
-} from "../../../../../src/view/controllers/search/search.ts";
+import { playLesson } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
+import { openSearch, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { createSimilarItemsQuery } from "../../../../../src/view/controllers/search/searchQueries.ts";
 import { toggleSharding } from "../../../../../src/view/controllers/shards/shardSettings.ts";
 import { showOnMap } from "../../../../../src/view/controllers/viewNavigation.ts";
 import { selectMarkedResult } from "../../../../../src/view/store/search/searchPanel.ts";
-import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { chooseQrTarget } from "../../../../../src/view/ui/shell/share/shareTarget.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { attachLessonProgress } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
 import { r2 } from "../../../../support/frameBuilders.ts";
 import { createHeadlessPage, openShard } from "../../../../support/headlessPage.ts";
@@ -48,10 +42,10 @@ it("restores the example, a typed query and an emptied field, with the page, rep
   const page = await openPage();
   const search = { page: "options", replicaId: r2, clientId: clientId(2) } as const;
   await openSearch(page);
-  showSearch(page, search);
+  page.store.getState().showSearch(search);
   for (const text of [undefined, "rubber duck", ""]) {
     if (text !== undefined) await setTextQuery(page, text);
-    expect(await reopen(page)).toMatchObject({ isPanelOpen: true, search, query: page.store.getState().query });
+    expect(await reopen(page)).toMatchObject({ panelMode: "open", search, query: page.store.getState().query });
   }
 });
 
@@ -59,8 +53,8 @@ it("restores a result's page and its mark on the map, which ends with the query"
   const page = await openPage();
   const item = present((await page.session.ask("items"))[3], "an item");
   await setTextQuery(page, "tent");
-  showSearch(page, { replicaId: r2 });
-  openResult(page, item);
+  page.store.getState().showSearch({ replicaId: r2 });
+  page.store.getState().openResult(item);
   showOnMap(page, item.id);
   const other = await reopen(page);
   expect(other).toMatchObject({ view: "map", mapReplica: r2, search: { page: "item", item: { id: item.id } } });
@@ -80,18 +74,31 @@ it.each([undefined, 1, 2])(
     const query = createSimilarItemsQuery(present((await page.session.ask("items"))[0], "an item"));
     if (shard === undefined) page.store.getState().showShard(undefined);
     else await openShard(page, shard);
-    setQuery(page, query);
+    page.store.getState().chooseQuery(query);
     const search = { clientId: clientId(2), replicaId: shard ? r2 : undefined };
-    showSearch(page, search);
-    expect(await reopen(page)).toMatchObject({ shard, isPanelOpen: true, query, search });
+    page.store.getState().showSearch(search);
+    expect(await reopen(page)).toMatchObject({ shard, panelMode: "open", query, search });
   },
 );
 
+it.each([0, 2, 5])("restores the page of a result from shard %i in the overview of all shards", async (shard) => {
+  const page = await openPage();
+  await toggleSharding(page);
+  await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
+  await page.session.pause();
+  await openShard(page, shard);
+  const item = present((await page.session.ask("items"))[0], "an item");
+  page.store.getState().showShard(undefined);
+  await setTextQuery(page, "tent");
+  page.store.getState().openResult(item);
+  expect(await reopen(page)).toMatchObject({ shard: undefined, search: { page: "item", item } });
+});
+
 it("opens released links with the panel closed", async () => {
   const page = await openPage();
-  expect(await reopen(page, { panel: "shop" })).toMatchObject({ isPanelOpen: false, search: { page: "item" } });
+  expect(await reopen(page, { panel: "shop" })).toMatchObject({ panelMode: "closed", search: { page: "item" } });
   expect(await reopen(page, { picture: "map", selected: { query: "tent" } })).toMatchObject({
-    isPanelOpen: false,
+    panelMode: "closed",
     query: { text: "tent" },
   });
   expect((await reopen(page, { picture: "map", selected: { item: "p-001" } })).query.itemId).toBe("p-001");
@@ -101,7 +108,7 @@ it("shortens a long query when saving, and ignores one when reading", async () =
   const page = await openPage();
   const text = "a".repeat(MAX_SAVED_QUERY_LENGTH + 1);
   await setTextQuery(page, text);
-  expect(await reopen(page)).toMatchObject({ isPanelOpen: false, query: { text: text.slice(1) } });
+  expect(await reopen(page)).toMatchObject({ panelMode: "closed", query: { text: text.slice(1) } });
   expect((await reopen(page, { selected: { search: { text } } })).query).toEqual(EMPTY_QUERY);
 });
 
@@ -111,11 +118,11 @@ it("neither saves nor restores the panel during a lesson", async () => {
   if ("problem" in scenario) throw new Error(scenario.problem);
   await playLesson(page, scenario);
   await setTextQuery(page, "tent");
-  showSearch(page);
+  page.store.getState().showSearch();
   const saved = attachLessonProgress((await pauseAndCaptureRun(page)).content, page.store.getState());
   expect(saved.selected?.search).toBeUndefined();
   const other = await reopen(page, { ...saved, selected: { search: { text: "tent", page: "results" } } });
-  expect(other).toMatchObject({ isPanelOpen: false, query: EMPTY_QUERY });
+  expect(other).toMatchObject({ panelMode: "closed", query: EMPTY_QUERY });
 });
 
 it("leaves the search out of a QR code only if it does not fit", async () => {

@@ -1,10 +1,11 @@
 // Tests the Share dialog's links, embed code and QR code.
+
 import { act, screen, within } from "@testing-library/react";
 import type { DetachedWindowAPI } from "happy-dom";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
-import type { LoadedScenario } from "../../../../../src/view/store/uiState.ts";
+import type { LoadedScenario } from "../../../../../src/view/store/lessons/lessonState.ts";
 import { isReachableByOthers } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";
 import { buildEmbedHtml } from "../../../../../src/view/ui/shell/share/ShareDialog.tsx";
 import {
@@ -28,7 +29,7 @@ afterEach(() => history.replaceState(null, "", before));
 
 async function openShare(scenario?: LoadedScenario) {
   const app = await renderDialogs({ frame: aFrame() });
-  if (scenario !== undefined) act(() => app.store.setState({ scenario }));
+  if (scenario !== undefined) act(() => app.store.patchState({ scenario }));
   await app.user.keyboard("s");
   const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
   for (let picture = 0; picture < 3; picture += 1) await app.emit();

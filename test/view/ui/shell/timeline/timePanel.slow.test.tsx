@@ -186,7 +186,7 @@ describe("the axis", () => {
 
   it("reports the worst lag unless another replica is under the pointer", async () => {
     const { store } = await showHistoryWithWrites();
-    act(() => store.setState({ selection: { kind: "replica", replicaId: r1 } }));
+    act(() => store.patchState({ selection: { kind: "replica", replicaId: r1 } }));
     expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r3");
     act(() => store.getState().hover(r1));
     expect(screen.getByText("Lag", { selector: "dt" })).toHaveTextContent("Lag r1");
@@ -208,7 +208,7 @@ describe("the axis", () => {
     const { store } = await showHistory();
     const hasLane = (lag: number) => {
       act(() =>
-        store.setState(({ furthest }) => ({ isTimelineOpen: false, furthest: { ...furthest, lag: seconds(lag) } })),
+        store.patchState(({ furthest }) => ({ isTimelineOpen: false, furthest: { ...furthest, lag: seconds(lag) } })),
       );
       return screen.queryByText("Lag", { selector: "dt" }) !== null;
     };
@@ -484,10 +484,10 @@ describe("on a phone", () => {
   it("shows either a panel or the timeline, which opens for a jump to a time", async () => {
     const { user, store } = await showWholePage();
     act(() => store.getState().closePanel());
-    act(() => store.setState({ isPanelOpen: true }));
-    expect(store.getState().isTimelineOpen).toBe(false);
+    act(() => store.getState().openPanel("search"));
+    expect(store.getState().layout).toMatchObject({ isTimelineExpanded: false, sidePanel: "search" });
     await user.keyboard("j");
-    expect(store.getState()).toMatchObject({ isTimelineOpen: true, isPanelOpen: false });
+    expect(store.getState().layout).toMatchObject({ isTimelineExpanded: true, sidePanel: undefined });
     expect(screen.getByRole("textbox", { name: "Jump to time" })).toBeVisible();
   });
 });

@@ -27,7 +27,7 @@ it("counts the wrong and the partial results of a sharded cluster", async () => 
 
 it("counts the misses of an approximate index without a warning", async () => {
   const { store } = await renderApp();
-  act(() => store.setState({ customers: { ...createAnswerCounts().counts, wrong: 4, skipped: 4 } }));
+  act(() => store.patchState({ customers: { ...createAnswerCounts().counts, wrong: 4, skipped: 4 } }));
   expect(getVerdict()).toHaveTextContent("4 inexact results, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "counted");
 });

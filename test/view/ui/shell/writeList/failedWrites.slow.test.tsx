@@ -26,7 +26,7 @@ const withWrites = (writes: Partial<RequestStatus>) => ({
 
 it("counts each write once, and keeps a presentation's counter of failed writes when rewinding", async () => {
   const { emit, store } = await renderApp({ frame: healthyTrio });
-  act(() => store.setState({ isPresenting: true, scenario: createSandboxScenario(), isPanelOpen: false }));
+  act(() => store.patchState({ isPresenting: true, scenario: createSandboxScenario(), panelMode: "closed" }));
   await screen.findByRole("region", { name: "Acknowledged and lost writes" });
   expect(counter(/failed write/)).toBeNull();
   await emit(withWrites({ succeeded: 1, failed: 1 }));

@@ -63,7 +63,7 @@ it("restarts the timetable when the same lecture is started again", async () => 
     timetableStart: { began: 0, minute: 0 },
     votes: {},
   };
-  act(() => store.setState({ followedLecture: "quorums", lecture }));
+  act(() => store.patchState({ followedLecture: "quorums", lecture }));
   await user.click(catalog.getByText("Suggested lectures"));
   await user.click(catalog.getByLabelText("Start the lecture: Quorums"));
   await waitFor(() => expect(store.getState().loadingScenario).toBeUndefined());

@@ -53,7 +53,7 @@ it("aborts pending computations after an edit and when the editor closes", async
   await waitFor(() => expect(asked.length).toBeGreaterThan(0));
   const before = asked.length;
   const lesson = present(store.getState().lessonDraft, "the lesson");
-  act(() => store.setState({ lessonDraft: { ...lesson, inputs: { ...lesson.inputs } } }));
+  act(() => store.patchState({ lessonDraft: { ...lesson, inputs: { ...lesson.inputs } } }));
   await waitFor(() => expect(asked.length).toBeGreaterThan(before));
   expect(asked.slice(0, before).map(({ isGivenUp }) => isGivenUp())).not.toContain(false);
   await user.keyboard("{Escape}");
@@ -159,7 +159,7 @@ it("adopts a diverged run only when the user confirms", async () => {
   await user.keyboard("{Escape}");
   const made = present(store.getState().lessonDraft, "the lesson");
   const commands = [{ at: seconds(1), command: { kind: "heal" } }] as const;
-  act(() => store.setState({ lessonDraft: { ...made, inputs: { ...made.inputs, commands } } }));
+  act(() => store.patchState({ lessonDraft: { ...made, inputs: { ...made.inputs, commands } } }));
   await chooseFromMainMenu(user, "Run", "Edit my lesson…");
   const use = await screen.findByRole("button", { name: "Use the current run" });
   expect(store.getState().lessonDraft?.inputs.commands).toEqual(commands);

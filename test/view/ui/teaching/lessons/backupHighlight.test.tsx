@@ -18,7 +18,7 @@ it("highlights the restored replica in the backup diagram only after the reveal"
   );
   const highlightsAt = async (step: "asking" | "answered") => {
     const { lessonProgress } = await stopAt(at, step);
-    act(() => page.store.setState({ scenario, lessonProgress }));
+    act(() => page.store.patchState({ scenario, lessonProgress }));
     return screen.getAllByRole("listitem").map((replica) => replica.hasAttribute("data-looked"));
   };
   expect(await highlightsAt("asking")).toEqual([false, false, false]);

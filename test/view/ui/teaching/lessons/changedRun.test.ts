@@ -3,6 +3,13 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { toMillis } from "../../../../../src/base/units.ts";
 import { explanationHolds, formatSceneAnswer } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  playLesson,
+  restoreLessonRun,
+  syncLessonWithRun,
+} from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import {
@@ -13,13 +20,6 @@ import {
 } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
-import {
-  answerLessonQuestion,
-  goToNextLessonStep,
-  playLesson,
-  restoreLessonRun,
-  syncLessonWithRun,
-} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
 
 const play = ({ store }: HeadlessPage) => selectLessonProgress(store.getState());

@@ -4,9 +4,9 @@ import { isReplica } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { getLatestState } from "../../../../../src/view/controllers/dispatchCommand.ts";
+import { playLesson, syncLessonWithRun } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { isShardOverview } from "../../../../../src/view/store/shards/shardSelection.ts";
-import { playLesson, syncLessonWithRun } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import {
   getFaultTarget,
   SANDBOX_ACTIONS,
@@ -49,7 +49,7 @@ it("a fifth replica keeps every write succeeding after the second crash", async 
 
 it.each(["with", "without"])("D isolates exactly one machine of a sharded cluster %s a lesson", async (lesson) => {
   const { page } = await trySuggestion("again/one-dead-machine");
-  if (lesson === "without") page.store.setState({ scenario: undefined });
+  if (lesson === "without") page.store.patchState({ scenario: undefined });
   // Earlier frames belong to the default run, where D would isolate a replica.
   const struck = await vi.waitUntil(
     () => isShardOverview(getLatestState(page)) && getFaultTarget(getLatestState(page)),

@@ -32,7 +32,7 @@ async function asking() {
     sceneIndex: 1,
     step: "asking",
   };
-  await act(async () => page.store.setState({ scenario, lessonProgress }));
+  await act(async () => page.store.patchState({ scenario, lessonProgress }));
   const play = () => present(selectLessonProgress(page.store.getState()), "the chapter that is played");
   return { ...page, play };
 }
@@ -56,7 +56,7 @@ it("accepts a curve drawn with the keyboard, but not an empty one", async () => 
 it("describes the largest error after the reveal", async () => {
   const { store, play } = await asking();
   await act(async () =>
-    store.setState({ lessonProgress: { ...submitGuess(play(), [0, 1, 2, 2, 2]), step: "answered" } }),
+    store.patchState({ lessonProgress: { ...submitGuess(play(), [0, 1, 2, 2, 2]), step: "answered" } }),
   );
   expect(screen.queryByRole("slider", { name: /^At / })).toBeNull();
   const words = "At 12.0 s it was 4.0 s higher than you drew.";

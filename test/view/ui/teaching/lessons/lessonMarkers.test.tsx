@@ -1,4 +1,5 @@
 // Checks that the stage highlights the replica named in an answer, and does not give it away before the vote.
+
 import { act, waitFor } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
@@ -11,7 +12,7 @@ import {
   getSceneAnswer,
   type LessonPhase,
 } from "../../../../../src/view/store/lessons/lessonProgress.ts";
-import type { LoadedLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import type { LoadedLesson } from "../../../../../src/view/store/lessons/lessonState.ts";
 import { getHighlightedMember } from "../../../../../src/view/ui/teaching/lessons/LessonMarkers.tsx";
 import { findStepSearch } from "../../../../../src/view/ui/teaching/lessons/searchReveal.ts";
 import { Stage } from "../../../../../src/view/ui/views/cluster/stage/Stage.tsx";
@@ -62,7 +63,7 @@ async function renderLessonStage(scenario: LoadedLesson) {
   const { store, emit } = await renderPart(<Stage />, { frame: first, shows: "plain" });
   return async (at: number, step: LessonPhase) => {
     const { lessonProgress, frame } = await stopAt(at, step);
-    act(() => store.setState({ scenario, lessonProgress }));
+    act(() => store.patchState({ scenario, lessonProgress }));
     await emit(frame);
     return lessonProgress;
   };

@@ -1,6 +1,13 @@
 // Plays a lesson on a real run, and checks that it stops as planned and reveals nothing before the guess.
 import { expect, it, onTestFinished, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  goToPreviousLessonStep,
+  playLesson,
+  syncLessonWithRun,
+} from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { currentLeader } from "../../../../../src/view/store/clusterSelectors.ts";
 import {
   getCurrentScene,
@@ -12,13 +19,6 @@ import {
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import {
-  answerLessonQuestion,
-  goToNextLessonStep,
-  goToPreviousLessonStep,
-  playLesson,
-  syncLessonWithRun,
-} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
 
 async function begun(): Promise<HeadlessPage> {

@@ -16,11 +16,11 @@ it("handles B and digits in a lesson only while single-key shortcuts are enabled
   const plan = scenes.map(() => ({ at: ZERO, answer: { reveal: ZERO, value: 3, curve: [], provided: [] } }));
   const at = scenes.findIndex(({ ask }) => ask !== undefined);
   const lessonProgress = { ...createLessonProgress(scenario.lesson, plan), sceneIndex: at, step: "asking" as const };
-  act(() => store.setState({ scenario, lessonProgress, hasSingleKeyShortcuts: false }));
+  act(() => store.patchState({ scenario, lessonProgress, hasSingleKeyShortcuts: false }));
   await screen.findByRole("button", { name: /nobody/ });
   await user.keyboard("b2");
   expect(selectLessonProgress(store.getState())).toBe(lessonProgress);
-  act(() => store.setState({ hasSingleKeyShortcuts: true }));
+  act(() => store.patchState({ hasSingleKeyShortcuts: true }));
   await user.keyboard("2");
   expect(selectLessonProgress(store.getState())?.guesses[at]).toBe(2);
 });

@@ -16,7 +16,7 @@ const question = present(scenario.lesson.scenes[1]?.ask, "the first question");
 it("shows the premise before the question", async () => {
   const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "asking");
   const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
-  act(() => store.setState({ scenario, lessonProgress }));
+  act(() => store.patchState({ scenario, lessonProgress }));
   const heading = await screen.findByRole("heading", { name: question.words });
   expect(heading.previousElementSibling).toHaveTextContent(getSceneSentence(lessonProgress, 1));
 });
@@ -41,7 +41,7 @@ it("lists the results that the client got with the dragged quorums", async () =>
       [quorums.join()]: { at: seconds(3), values: [], span: { from: seconds(2), to: seconds(3), limit: 1 } },
     };
     const whatIf = { id: 1, question: drag, start: choice, chosen: choice, before: choice, marked: 0, outcomes };
-    act(() => store.setState({ scenario, lessonProgress, isPresenting: true, whatIf, preview, searches }));
+    act(() => store.patchState({ scenario, lessonProgress, isPresenting: true, whatIf, preview, searches }));
     expect(screen.getByText("Red trail shoe").tagName).toBe(tag);
   }
 });

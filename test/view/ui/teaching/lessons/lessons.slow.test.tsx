@@ -75,7 +75,7 @@ describe("the lessons", () => {
     const { user, store } = await renderApp({ shows: "plain", planScenes: () => new Promise(() => undefined) });
     const scenario = lessonNamed(present(lessonNames.at(-1), "a chapter"));
     act(() =>
-      store.setState({ scenario, lessonProgress: { ...createLessonProgress(scenario.lesson, []), step: "over" } }),
+      store.patchState({ scenario, lessonProgress: { ...createLessonProgress(scenario.lesson, []), step: "over" } }),
     );
     await user.click(await screen.findByText("All lessons"));
     await waitFor(() => expect(document.activeElement).toHaveTextContent(/^Start$/));

@@ -1,18 +1,18 @@
 // After a wrong guess, a student can try the same question on another run and then resume the lesson.
 import { expect, it, onTestFinished, vi } from "vitest";
 import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  playLesson,
+  syncLessonWithRun,
+} from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
+import {
   getSceneAnswer,
   getSceneQuestion,
   selectLessonProgress,
 } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { askAboutAnotherRun } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
-import {
-  answerLessonQuestion,
-  goToNextLessonStep,
-  playLesson,
-  syncLessonWithRun,
-} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 

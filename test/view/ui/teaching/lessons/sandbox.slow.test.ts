@@ -4,24 +4,24 @@ import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { getLessonNameAfter } from "../../../../../src/data/lessons/suggestedLectures.ts";
 import { inputsDigest } from "../../../../../src/data/scenarios/exportScenario.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  leaveSandbox,
+  playLesson,
+  syncLessonWithRun,
+} from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { planPlaybackToStop, selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 import { getNextLessonName } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
-import {
-  answerLessonQuestion,
-  goToNextLessonStep,
-  playLesson,
-  syncLessonWithRun,
-} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { getVisibleMetric } from "../../../../../src/view/ui/teaching/lessons/SceneMetricDisplay.tsx";
 import {
   areClientsIdle,
   findMentionedPanel,
   getOpenSandbox,
   handleSandboxKey,
-  leaveSandbox,
   openSandbox,
   playOnFirstCommand,
   startClientWrites,

@@ -2,6 +2,13 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createPausedRunContent } from "../../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
+import {
+  answerLessonQuestion,
+  goToNextLessonStep,
+  leaveSandbox,
+  playLesson,
+  syncLessonWithRun,
+} from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import {
   createLessonProgress,
@@ -11,17 +18,7 @@ import {
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { askAboutAnotherRun } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
-import {
-  answerLessonQuestion,
-  goToNextLessonStep,
-  playLesson,
-  syncLessonWithRun,
-} from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
-import {
-  getOpenSandbox,
-  leaveSandbox,
-  tryLessonSuggestion,
-} from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { getOpenSandbox, tryLessonSuggestion } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { attachLessonProgress } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
 

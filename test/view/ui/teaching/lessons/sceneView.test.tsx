@@ -14,10 +14,10 @@ it("shows the stage again when the next lesson needs it", async () => {
     if ("problem" in scenario) throw new Error(scenario.problem);
     // While a lesson loads, its panel is already mounted but no lesson is active.
     await act(async () =>
-      store.setState({ scenario: undefined, lessonProgress: undefined, loadingScenario: scenario }),
+      store.patchState({ scenario: undefined, lessonProgress: undefined, loadingScenario: scenario }),
     );
     await act(async () =>
-      store.setState({
+      store.patchState({
         scenario,
         lessonProgress: createLessonProgress(scenario.lesson, []),
         loadingScenario: undefined,
@@ -34,7 +34,8 @@ it("follows only the product of a scene on the stage, whatever the user followed
   const { store } = await renderPart(<LessonPlayer />);
   const scenario = loadBuiltInLesson("new-then-old");
   if ("problem" in scenario) throw new Error(scenario.problem);
-  const before = { ...store.getState(), chosenItem: "p-001", isFollowing: true };
+  const { layout } = store.getState();
+  const before = { ...store.getState(), chosenItem: "p-001", layout: { ...layout, isFollowing: true } };
   const progress = createLessonProgress(scenario.lesson, []);
   // The first scene names no product, and the third shows a history.
   const followed = [0, 1, 2].map((at) =>
@@ -47,5 +48,5 @@ it("follows only the product of a scene on the stage, whatever the user followed
     suspendedLesson: { scenario, progress: { ...progress, sceneIndex: 1 } },
   };
   expect(selectFollowedId({ ...before, scenario: sandbox })).toBe("p-001");
-  expect(selectFollowedId({ ...before, scenario: sandbox, isFollowing: false })).toBe("p-082");
+  expect(selectFollowedId({ ...before, scenario: sandbox, layout })).toBe("p-082");
 });

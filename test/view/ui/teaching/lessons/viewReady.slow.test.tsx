@@ -6,7 +6,7 @@ import type { QueryRun } from "../../../../../src/model/protocol/session.ts";
 import { openSearch, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
-import { goToNextLessonStep } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { goToNextLessonStep } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
@@ -23,7 +23,7 @@ it("shows the answer once the results have loaded, then marks the missing produc
   });
   const ask: QueryRun = (kind, ...asked) => isAnswered.then(() => run.session.ask(kind, ...asked));
   vi.spyOn(session, "ask").mockImplementation(ask);
-  act(() => store.setState({ scenario, lessonProgress }));
+  act(() => store.patchState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Watch.")).toBeVisible();
   act(() => goToNextLessonStep(services));
@@ -44,7 +44,7 @@ it("lists the results beside a cluster with regions, which the search panel woul
   const { store, session } = await renderApp({ frame, shows: "plain" });
   const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
   vi.spyOn(session, "ask").mockImplementation(ask);
-  act(() => store.setState({ scenario, lessonProgress }));
+  act(() => store.patchState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Snowdrift winter boot")).toBeVisible();
   expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
@@ -58,7 +58,7 @@ it("withholds the results of the user's own search before the guess", async () =
   const { store, session, services } = await renderApp({ frame, shows: "plain" });
   const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
   vi.spyOn(session, "ask").mockImplementation(ask);
-  act(() => store.setState({ scenario, lessonProgress }));
+  act(() => store.patchState({ scenario, lessonProgress }));
   await screen.findByRole("region", { name: "Lesson" });
   await act(() => openSearch(services));
   await act(() => setTextQuery(services, "red shoe for trail running"));
@@ -66,7 +66,7 @@ it("withholds the results of the user's own search before the guess", async () =
   expect(await panel.findByText(/^Results could give away an answer/)).toHaveFocus();
   for (const role of ["tab", "listitem", "textbox"]) expect(panel.queryByRole(role)).toBeNull();
   expect(panel.queryByRole("button", { name: /^(Ranks|Send)/ })).toBeNull();
-  act(() => store.setState({ lessonProgress: { ...lessonProgress, step: "answered" } }));
+  act(() => store.patchState({ lessonProgress: { ...lessonProgress, step: "answered" } }));
   expect(await panel.findByRole("list", { name: "Results" })).toBeVisible();
 });
 
@@ -79,6 +79,6 @@ it("closes the presenter's own search when a lesson starts", async () => {
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
   await act(() => openSearch(services));
   await screen.findByRole("region", { name: "Search panel" });
-  act(() => store.setState({ scenario, lessonProgress }));
+  act(() => store.patchState({ scenario, lessonProgress }));
   expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
 });

@@ -17,7 +17,7 @@ async function renderWrongGuess() {
   const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "answered");
   const truth = present(lessonProgress.plan[1]?.answer, "the answer");
   const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
-  act(() => store.setState({ scenario, lessonProgress: { ...lessonProgress, guesses: [undefined, WRONG_GUESS] } }));
+  act(() => store.patchState({ scenario, lessonProgress: { ...lessonProgress, guesses: [undefined, WRONG_GUESS] } }));
   await screen.findByText("Your guess: three");
   return { store, truth, reason: present(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
 }

@@ -64,7 +64,7 @@ it("shows the explanation only to the lecturer if no votes were counted", async 
 it("gives the explanation its own step, which keeps the main explanation and which Back undoes", async () => {
   const page = await createHeadlessPage();
   const { scenario, lessonProgress, lecture } = await answered("one-write", [5, 60, 9]);
-  page.store.setState({ scenario, lessonProgress, lecture });
+  page.store.patchState({ scenario, lessonProgress, lecture });
   const explained = buildLectureView(page.store.getState());
   handlePresenterInput(page, "back");
   expect(buildLectureView(page.store.getState())).toMatchObject({

@@ -1,9 +1,9 @@
 // Checks the exercise messages that phones receive as the lecturer moves through a real run.
 import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
+import { leaveSandbox, playLesson } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
-import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
-import { leaveSandbox, openSandbox } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
+import { openSandbox } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
 import { getProjectedExercise } from "../../../../../src/view/ui/teaching/presenter/classExercise.ts";
 import { ClassServerConnection } from "../../../../../src/view/ui/teaching/presenter/classServerConnection.ts";
 import { hostClassSession } from "../../../../../src/view/ui/teaching/presenter/hostClassSession.ts";
@@ -26,7 +26,7 @@ async function hostExercise() {
     votes: {},
     classSession,
   };
-  services.store.setState({ lecture });
+  services.store.patchState({ lecture });
   vi.stubGlobal("window", new EventTarget());
   const send = vi.spyOn(ClassServerConnection.prototype, "send");
   const stop = hostClassSession({ ...services, measureExercises: async () => [] });
@@ -54,7 +54,7 @@ it("reopens a revealed exercise when the run reaches it again", async () => {
   handlePresenterInput(services, "next");
   expect(told().at(-1)?.isOpen).toBe(false);
   const progress = present(store.getState().lessonProgress, "a chapter");
-  store.setState({ lessonProgress: { ...progress, step: "coming" } });
-  store.setState({ lessonProgress: progress });
+  store.patchState({ lessonProgress: { ...progress, step: "coming" } });
+  store.patchState({ lessonProgress: progress });
   expect([getProjectedExercise(store.getState())?.isRevealed, told().at(-1)?.isOpen]).toEqual([false, true]);
 });

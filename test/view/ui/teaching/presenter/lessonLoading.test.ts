@@ -1,8 +1,8 @@
 // While a lesson loads, presenter input must not advance the previous run or show its text.
 import { expect, it } from "vitest";
+import { playLesson } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
 import { handlePresenterInput } from "../../../../../src/view/ui/teaching/presenter/presenterActions.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
@@ -13,7 +13,7 @@ it("names the lesson that is loading until it is ready", async () => {
   const lecture = "lecture-1";
   if ("problem" in scenario || !isLectureId(lecture)) throw new Error("The chapter or the id is none.");
   const { store } = page;
-  store.setState({
+  store.patchState({
     lecture: { id: lecture, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} },
   });
   const titles = new Set([buildLectureView(store.getState())?.title]);

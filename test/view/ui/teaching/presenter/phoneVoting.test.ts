@@ -1,10 +1,12 @@
 // Tests what the phones and both lecture windows show during a vote.
+
 import { expect, it } from "vitest";
 import { clientId } from "../../../../../src/base/ids.ts";
 import { ZERO } from "../../../../../src/base/units.ts";
 import { lecturerRequestSchema } from "../../../../../src/data/classroom/classMessages.ts";
 import { buildVoterScreen } from "../../../../../src/phone/voterScreen.ts";
 import { createVoterState } from "../../../../../src/phone/voterState.ts";
+import { INITIAL_LAYOUT_STATE } from "../../../../../src/view/store/layout/layoutState.ts";
 import {
   isLectureId,
   type Lecture,
@@ -13,8 +15,8 @@ import {
   type Votes,
 } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../../src/view/store/lessons/lessonProgress.ts";
+import type { LoadedScenario } from "../../../../../src/view/store/lessons/lessonState.ts";
 import { hasLecturerMarkedResults } from "../../../../../src/view/store/lessons/staleMarks.ts";
-import type { LoadedScenario } from "../../../../../src/view/store/uiState.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
@@ -125,7 +127,7 @@ const twoRounds = { first: [], second: [], talkingSince: 0, phones };
 const withSearchPanel = {
   ...inShop("answered", twoRounds),
   isPresenting: true,
-  isPanelOpen: true,
+  layout: { ...INITIAL_LAYOUT_STATE.layout, sidePanel: "search" as const },
   search: { page: "results" as const, clientId: clientId(3), lesson: { hidesMarks: true } },
 };
 
@@ -140,7 +142,7 @@ it("keeps the premise and the question on the projector and the phones during th
 });
 
 it("moves the summary to the lecturer's notes when two votes share the projector with the search panel", () => {
-  const { more } = buildLectureView({ ...withSearchPanel, isPanelOpen: false }) ?? {};
+  const { more } = buildLectureView({ ...withSearchPanel, layout: INITIAL_LAYOUT_STATE.layout }) ?? {};
   expect(more).toMatch(/got it right/);
   expect(buildLectureView(withSearchPanel)).toMatchObject({
     more: "",

@@ -1,4 +1,5 @@
 // Checks that a saved lecture round-trips, and that invalid or expired data is rejected.
+
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
@@ -11,12 +12,9 @@ import {
   type LessonProgress,
   resumeLessonProgress,
 } from "../../../../../src/view/store/lessons/lessonProgress.ts";
+import type { LoadedLesson } from "../../../../../src/view/store/lessons/lessonState.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
-import {
-  type LoadedLesson,
-  loadBuiltInLesson,
-  loadBuiltInLessons,
-} from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { loadBuiltInLesson, loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import {
   parseSavedLecture,
   restoreLectureLesson,

@@ -104,8 +104,8 @@ it("saves the followed lecture, and resumes an earlier release's timetable as th
 });
 
 it.each([
-  ["?lecture=raft", { lesson: { name: "who-leads" }, lectureName: "raft" }],
-  ["?lecture=raft&lesson=log-repair", { lesson: { name: "log-repair" }, lectureName: "raft" }],
+  ["?lecture=raft", { scenario: { name: "who-leads" }, lectureName: "raft" }],
+  ["?lecture=raft&lesson=log-repair", { scenario: { name: "log-repair" }, lectureName: "raft" }],
   ["?lecture=paxos", { problem: expect.stringMatching(/no lecture “paxos”.*raft/) }],
 ])("understands %s", (query, request) => {
   expect(parseUrlQuery(query)).toMatchObject(request);

@@ -2,7 +2,6 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { stopPresenting } from "../../../../../src/view/ui/shared/actions/dismissibleLayers.ts";
 import { canSendToPhones } from "../../../../../src/view/ui/shell/panels/search/SendToPhonesButton.tsx";
 import "../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
 import { keepScreenOn } from "../../../../../src/view/ui/teaching/presenter/wakeLock.ts";
@@ -21,7 +20,7 @@ async function presented() {
       ?.focus(),
   );
   expect(document.activeElement?.closest(".stage-figure")).not.toBeNull();
-  act(() => page.services.store.setState({ isPresenting: true }));
+  act(() => page.services.store.getState().startPresenting());
   const panel = within(await screen.findByRole("region", { name: "Presentation" }));
   await waitFor(() => expect(page.services.store.getState().lecture).toBeDefined());
   return { ...page, panel, user: userEvent.setup() };
@@ -51,11 +50,11 @@ it("leaves the page usable if the presentation ends while the QR code is shown",
   const { services } = await presented();
   const { store } = services;
   const classSession = { connection: "open", addresses: [], here: 0, isDoorOpen: true, showsCode: true } as const;
-  act(() => store.setState(({ lecture }) => ({ lecture: lecture && { ...lecture, classSession } })));
+  act(() => store.patchState(({ lecture }) => ({ lecture: lecture && { ...lecture, classSession } })));
   const stage = document.querySelector(".app-stage");
   expect(stage).toHaveAttribute("inert");
   expect(canSendToPhones(store.getState())).toBe(true);
-  act(() => stopPresenting(services));
+  act(() => services.store.getState().stopPresenting());
   expect.soft(stage).not.toHaveAttribute("inert");
   expect.soft(store.getState().lecture?.classSession?.showsCode).toBe(false);
   expect.soft(canSendToPhones(store.getState())).toBe(false);

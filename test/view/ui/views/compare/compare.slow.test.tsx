@@ -293,9 +293,12 @@ describe("comparing the modes", () => {
     expect(within(dialog).queryByRole("button", { name: "Branches" })).toBeNull();
     const { inputs } = await session.inputs();
     const commands = [{ at: seconds(5), command: { kind: "heal" } as const }];
-    store.getState().adoptBranches([{ id: 7, name: "Healed", inputs: { ...inputs, commands }, at: seconds(6) }], {
-      id: 8,
-      name: "Left alone",
+    store.patchState({
+      branches: [{ id: 7, name: "Healed", inputs: { ...inputs, commands }, at: seconds(6) }],
+      currentBranch: {
+        id: 8,
+        name: "Left alone",
+      },
     });
     await user.click(await within(dialog).findByRole("button", { name: "Branches" }));
     await waitFor(() =>

@@ -16,7 +16,7 @@ const openQuickPool: OpenTrialPool = () =>
 
 async function renderDrill(clusters: readonly LinkedCluster[], openTrialPool = openQuickPool) {
   const app = await renderApp({ shows: "plain", openTrialPool });
-  act(() => app.store.setState({ view: "drill", drillLink: drillLinkFragment(clusters) }));
+  act(() => app.store.patchState({ view: "drill", drillLink: drillLinkFragment(clusters) }));
   await complete();
   return app;
 }
@@ -66,7 +66,7 @@ it("opens with the worst result and a tried remedy, which one click compares", a
 it("tests the default installation with one click", async () => {
   const app = await renderApp({ shows: "plain", openTrialPool: createWorkers(0).open });
   const drillLink = drillLinkFragment([{ name: "Ours", setup: { cluster: { preset: "qdrant" } } }]);
-  act(() => app.store.setState({ view: "drill", drillLink }));
+  act(() => app.store.patchState({ view: "drill", drillLink }));
   await app.user.click(await screen.findByRole("button", { name: /^Test the default/ }));
   expect(screen.getAllByRole("columnheader")).toHaveLength(2);
   expect(screen.getByRole("table")).toHaveTextContent("3 nodes, 3 shards with 1 copy each");

@@ -20,7 +20,7 @@ async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allow
   const { workers, open } = createWorkers(allowed);
   const app = await renderApp({ shows: "plain", openTrialPool: open });
   if (clusters !== undefined) {
-    act(() => app.store.setState({ view: "drill", drillLink: drillLinkFragment(clusters) }));
+    act(() => app.store.patchState({ view: "drill", drillLink: drillLinkFragment(clusters) }));
     await screen.findByRole("table", { name: "Failover drill" });
   }
   return { ...app, workers };
@@ -305,7 +305,7 @@ it("downloads the run of a cluster that is too large for the stage", async () =>
 
 it("shows the stage and a notice for a truncated link", async () => {
   const { store } = await renderDrill(undefined);
-  act(() => store.setState({ view: "drill", drillLink: drillLinkFragment([ASYNC]).slice(0, -8) }));
+  act(() => store.patchState({ view: "drill", drillLink: drillLinkFragment([ASYNC]).slice(0, -8) }));
   expect(await screen.findByText(/^The link is incomplete/)).toBeVisible();
   expect(store.getState().view).toBe("stage");
 });

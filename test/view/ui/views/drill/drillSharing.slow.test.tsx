@@ -13,7 +13,7 @@ const QUORUM: LinkedCluster = { name: "Quorum", setup: {} };
 async function renderCompleteDrill() {
   const { workers, open } = createWorkers();
   const app = await renderPart(<DrillView />, { shows: "plain", openTrialPool: open });
-  act(() => app.store.setState({ view: "drill", drillLink: drillLinkFragment([QUORUM]) }));
+  act(() => app.store.patchState({ view: "drill", drillLink: drillLinkFragment([QUORUM]) }));
   await screen.findByText(/^The drill is complete/);
   await screen.findByText(/^No change helped/);
   return { ...app, workers };

@@ -55,7 +55,7 @@ function watch(file: ScenarioFile, drillResult: DrillResult): readonly Screen[] 
   const dataset = datasetByName(inputs.config.workload.dataset);
   const run = createRun(inputs, dataset, MINIMAL_MONITORING);
   const store = createViewStore();
-  store.setState({ scenario: { ...scenario, drillResult } });
+  store.patchState({ scenario: { ...scenario, drillResult } });
   const apply = createFrameApplier(store);
   const times = new Set<Micros>(drillResult.moments.map(({ at }) => at));
   for (let at = scenario.at; at < drillResult.endsAt; at = after(at, FRAME_INTERVAL)) times.add(at);

@@ -13,7 +13,7 @@ import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts
 import { selectDrillResult } from "../../../../../src/view/store/drillResult.ts";
 import { markResults } from "../../../../../src/view/store/search/markedResults.ts";
 import { isPreviewShown } from "../../../../../src/view/store/search/searchPanel.ts";
-import { INITIAL_SEARCH } from "../../../../../src/view/store/search/searchState.ts";
+import { INITIAL_SEARCH } from "../../../../../src/view/store/search/searchPanelState.ts";
 import { watchCell } from "../../../../../src/view/ui/views/drill/watchTrial.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
@@ -34,7 +34,7 @@ async function watch(setup: ClusterSetup, failure: FailureId, searches: Partial<
   );
   const trial = runSharedFailureTrial(present(listCellTasks(column, cell, 1)[0], "a task"));
   const page = await createHeadlessPage(fastClock);
-  page.store.setState({ view: "drill", isPanelOpen: false });
+  page.store.patchState({ view: "drill", panelMode: "closed" });
   await watchCell(page, {
     id: "run",
     column,
@@ -94,7 +94,7 @@ it.each<[string, ClusterSetup, FailureId, Partial<TrialSearches>?]>([
 it("stops a playing run once, and closes the panel on the way back", async () => {
   const { page, result, wrong } = await watch(NO_REPAIR, "disk-loss");
   const { store, session } = page;
-  expect(store.getState().isPanelOpen).toBe(false);
+  expect(store.getState().panelMode).toBe("closed");
   await waitForPreview(page);
   expect(store.getState()).toMatchObject({ playing: false, virtualNow: wrong.at });
   await session.play();
@@ -102,7 +102,7 @@ it("stops a playing run once, and closes the panel on the way back", async () =>
   expect(result.headline).toBe("Searches stay wrong.");
   expect(result.moments.map(({ label }) => label)).toContain("Next: clients stop writing");
   await showDrill(page);
-  expect(store.getState()).toMatchObject({ isPanelOpen: false, query: { vector: undefined } });
+  expect(store.getState()).toMatchObject({ panelMode: "closed", query: { vector: undefined } });
   expect(store.getState().search).toEqual(INITIAL_SEARCH);
 });
 

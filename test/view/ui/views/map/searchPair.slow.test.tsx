@@ -8,10 +8,10 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { PHONE_SEARCHES } from "../../../../../src/data/classroom/phoneSearches.ts";
-import { setQuery, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
+import { setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { createTextQuery } from "../../../../../src/view/controllers/search/searchQueries.ts";
 import { getStopTime } from "../../../../../src/view/store/lessons/lessonProgress.ts";
-import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { PairOffer } from "../../../../../src/view/ui/shell/panels/search/PairOffer.tsx";
 import EmbeddingMap from "../../../../../src/view/ui/views/map/EmbeddingMap.tsx";
@@ -35,7 +35,7 @@ async function open(page: HeadlessPage, scenario: object, text?: string) {
   await page.session.open(inputs, seconds(3));
   await vi.waitFor(() => expect(page.store.getState().runId).not.toBe(runId));
   if (text !== undefined) await setTextQuery(page, text);
-  page.store.setState({ view: "map", mapPair: [r1, r2] });
+  page.store.patchState({ view: "map", mapPair: [r1, r2] });
   render(
     <AppContext value={page}>
       <EmbeddingMap />
@@ -164,7 +164,7 @@ describe("in free play", () => {
     const page = await createPage();
     await open(page, { cluster: { searchIndex: WEAK } }, "tent");
     await findSide("r2");
-    act(() => page.store.setState({ mapPair: [r1, r3] }));
+    act(() => page.store.patchState({ mapPair: [r1, r3] }));
     expect(document.body).not.toHaveTextContent("scans every searchable item");
     expect(screen.getByRole("region", { name: "Search on r2" })).toBeVisible();
     expect(marksOf(await findSide("r3"), "start")).toHaveLength(1);
@@ -178,7 +178,7 @@ describe("in free play", () => {
     });
     await open(page, reembed(30), "tent");
     expect(await findSide("r1")).toHaveTextContent("Items with the other model’s embeddings cannot be found.");
-    setQuery(page, EMPTY_QUERY);
+    page.store.getState().chooseQuery(EMPTY_QUERY);
     await open(page, reembed(200));
     const side = await findSide("r1");
     const { label } = page.store.getState().query;
@@ -206,7 +206,7 @@ describe("in free play", () => {
     const offerFor = async (searchIndex: object | undefined) => {
       await open(page, { seed: 8, cluster: { leader: "r1", searchIndex }, workload: { writesPerSecond: 0 } });
       cleanup();
-      page.store.setState({ view: "stage", mapPair: undefined });
+      page.store.patchState({ view: "stage", mapPair: undefined });
       const { vector } = createTextQuery({ dataset: "products", embedding: "meaning" }, "wireless music");
       const comparison = await page.session.ask("search", present(vector, "the query"), 5);
       render(
@@ -219,7 +219,7 @@ describe("in free play", () => {
     expect(await offerFor(undefined)).toBeNull();
     await userEvent.click(present(await offerFor(WEAK), "the offer"));
     expect(page.store.getState()).toMatchObject({ view: "map", mapPair: [r1, r2] });
-    act(() => page.store.setState(({ runId }) => ({ runId: runId + 1 })));
+    act(() => page.store.patchState(({ runId }) => ({ runId: runId + 1 })));
     expect(screen.queryByRole("button")).toBeNull();
   });
 });
@@ -234,14 +234,14 @@ async function openQuestion(name: string, from = 0) {
   const { lessonProgress } = await stopAt(at, "asking");
   await page.session.open(scenario.inputs, present(getStopTime(lessonProgress), "the question's time"));
   await vi.waitFor(() => expect(page.store.getState().runId).not.toBe(runId));
-  page.store.setState({ scenario, lessonProgress });
+  page.store.patchState({ scenario, lessonProgress });
   render(
     <AppContext value={page}>
       <EmbeddingMap />
     </AppContext>,
   );
   const answered = await stopAt(at, "answered");
-  return { page, reveal: () => act(() => page.store.setState({ lessonProgress: answered.lessonProgress })) };
+  return { page, reveal: () => act(() => page.store.patchState({ lessonProgress: answered.lessonProgress })) };
 }
 
 it("shows only the graphs and starts until a lesson's question is answered", async () => {

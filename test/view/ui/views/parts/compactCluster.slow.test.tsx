@@ -99,7 +99,7 @@ describe("the compact cluster", () => {
     const at = scenario.lesson.scenes.findIndex(({ ask }) => ask !== undefined);
     const { lessonProgress } = await (await lessonStops(scenario)).stopAt(at, "asking");
     const { store } = await show(<CompactCluster />);
-    act(() => store.setState({ scenario, lessonProgress }));
+    act(() => store.patchState({ scenario, lessonProgress }));
     await userEvent.click(screen.getByRole("button", { name: /^r1/ }));
     expect(screen.queryByRole("button", { expanded: true })).toBeNull();
     expect(JSON.stringify(store.getState().notice)).toContain("waiting for your answer");

@@ -30,6 +30,6 @@ it.each([
   ],
 ])("a diagram %s", async (_name, state, hasFocus) => {
   const { store } = await renderPart(<OpenDiagram />);
-  await act(async () => store.setState({ ...state, view: "history" }));
+  await act(async () => store.patchState({ ...state, view: "history" }));
   expect(document.activeElement === screen.getByRole("region", { name: "Diagram" })).toBe(hasFocus);
 });

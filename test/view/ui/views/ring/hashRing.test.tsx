@@ -104,7 +104,7 @@ it("describes the ring in words, and shows each answer only after its question",
   const plan = scenario.lesson.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
   const show = (at: number, step: LessonPhase) =>
     act(() =>
-      store.setState({
+      store.patchState({
         scenario,
         lessonProgress: { ...createLessonProgress(scenario.lesson, plan), sceneIndex: at, step },
       }),

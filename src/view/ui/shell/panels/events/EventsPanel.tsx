@@ -90,7 +90,7 @@ export default function EventsPanel() {
   const { firstFault } = useView(selectClusterKindText);
   const fact = useSequenceAtPlayhead();
   const showsRoutineEvents = useView((state) => state.showsRoutineEvents);
-  const showRoutine = (shown: boolean) => store.setState({ showsRoutineEvents: shown });
+  const showRoutine = (shown: boolean) => store.getState().showRoutineEvents(shown);
   const lacksElections = useView((state) => state.lacksElections);
   const events = showsRoutineEvents ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
   const rows = buildFeedRows(events, { fact, lacksElections });

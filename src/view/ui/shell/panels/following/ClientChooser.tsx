@@ -12,11 +12,7 @@ export function ClientChooser({ client }: { readonly client: ClientId }): ReactN
   const { store } = useServices();
   const clients = useView(useShallow((state) => state.clients.map(({ clientId }) => clientId)));
   const onChoose = (name: string): void =>
-    store.setState(({ selection }) => ({
-      chosenClient: clients.find((one) => shownName(one) === name),
-      // Another client that stayed highlighted would look like the sender.
-      selection: selection?.kind === "client" ? undefined : selection,
-    }));
+    store.getState().chooseClient(clients.find((clientId) => shownName(clientId) === name));
   const choices = clients.map(shownName).map((value) => ({ value, label: value }));
   const props = { label: "Client", value: shownName(client), choices, onChoose };
   if (clients.length > MAX_CLIENT_BUTTONS) return <SelectField row {...props} />;

@@ -50,7 +50,7 @@ export function ItemChooser({ label, item, list, problemId }: ItemChooserProps):
           aria-label={label}
           aria-describedby={list.problem && problemId}
           value={chosen}
-          onChange={({ target }) => store.setState({ chosenItem: target.value })}
+          onChange={({ target }) => store.getState().chooseItem(target.value)}
           onPointerDown={list.refresh}
           onFocus={list.refresh}
         >

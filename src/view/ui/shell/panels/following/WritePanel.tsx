@@ -78,7 +78,7 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
                 data={dataset}
                 label="Find another item"
                 showsFirst={false}
-                onChoose={(row) => services.store.setState({ chosenItem: row.id })}
+                onChoose={(row) => services.store.getState().chooseItem(row.id)}
               />
             ) : null}
             <RequestControls key={id} item={item} client={client} hasPrice={kind === "product"} />

@@ -7,18 +7,17 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 export function useChosenItem(): FollowedItem | undefined {
   const services = useServices();
   const item = useView(({ followed, chosenItem }) => (followed?.id === chosenItem ? followed : undefined));
-  const runWithoutItem = useView(({ isFollowing, chosenItem, sharded, shard, runId, config }) =>
-    config && isFollowing && chosenItem === undefined && sharded?.shown === shard ? runId : undefined,
+  const runWithoutItem = useView(({ layout, chosenItem, sharded, shard, runId, config }) =>
+    config && layout.isFollowing && chosenItem === undefined && sharded?.shown === shard ? runId : undefined,
   );
   useEffect(() => {
     if (runWithoutItem !== undefined) void chooseDefaultItem(services);
   }, [services, runWithoutItem]);
   useEffect(() => {
-    const { shard, showShard, chosenItem } = services.store.getState();
+    const { shard, followItemToShard, chosenItem } = services.store.getState();
     // An item that has never been written may not have its final shard yet.
     if (item?.latest === undefined || item.id !== chosenItem || shard === undefined || shard === item.shard) return;
-    showShard(item.shard);
-    services.store.setState({ chosenItem });
+    followItemToShard(item.shard);
   }, [services, item]);
   return item;
 }

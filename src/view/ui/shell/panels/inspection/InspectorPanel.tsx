@@ -3,13 +3,10 @@ import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
 import type { ClusterSession } from "../../../../../model/protocol/session.ts";
 import { createInspectionReader } from "../../../../controllers/inspection/inspectionReader.ts";
-import { closeInspector } from "../../../../controllers/inspection/inspector.ts";
 import { describeMessage, type MessageText } from "../../../../narration/inspection/messageText.ts";
 import { describeReplica, type ReplicaText } from "../../../../narration/inspection/replicaText.ts";
-import { isAwaitingGuess, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
-import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import type { ViewState } from "../../../../store/viewStore.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
 import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
 import { Facts } from "./Facts.tsx";
@@ -17,16 +14,6 @@ import { MessageActions, ReplicaActions } from "./InspectorActions.tsx";
 import { MessageList } from "./MessageList.tsx";
 import "../../../views/parts/stepping/steppingPanel.css";
 import "./inspector.css";
-
-/** The inspector reads one shard of the real run, and could give away a lesson's answer. */
-function mustClose(state: ViewState): boolean {
-  return (
-    state.preview !== undefined ||
-    state.loadingScenario !== undefined ||
-    isAwaitingGuess(state) ||
-    isShardOverview(state)
-  );
-}
 
 function MessageDetails({ text: { fields, rule, carried } }: { readonly text: MessageText }): ReactNode {
   return (
@@ -57,7 +44,6 @@ function ReplicaDetails({ text: { facts, tables } }: { readonly text: ReplicaTex
 }
 
 export default function InspectorPanel({ target }: { readonly target: InspectionTarget }): ReactNode {
-  const { store } = useServices();
   const history = useView(({ runId, travelled }) => `${runId} ${travelled.branch}`);
   const query = useMemo(() => {
     const read = createInspectionReader(target);
@@ -65,10 +51,6 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
   }, [target, history]);
   const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
   const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
-  const isClosing = useView(mustClose);
-  useEffect(() => {
-    if (isClosing) closeInspector(store);
-  }, [isClosing, store]);
   const heading = useRef<HTMLHeadingElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const shown = answer?.shown;

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
 import { clientIds } from "../../../../../base/ids.ts";
-import { updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
@@ -13,7 +12,9 @@ export function ClientField(): ReactNode {
   const client = useView(selectSearchingClient);
   if (client === undefined) return null;
   const choose = (name: string): void =>
-    updateSearch({ store }, { clientId: clients.find((one) => shownName(one) === name), replicaId: undefined });
+    store
+      .getState()
+      .chooseSearchSource({ clientId: clients.find((one) => shownName(one) === name), replicaId: undefined });
   return (
     <SelectField
       label="Searching client"

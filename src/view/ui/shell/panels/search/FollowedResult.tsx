@@ -9,7 +9,7 @@ import { MAX_SEARCH_K } from "./SearchControls.tsx";
 const POLL_INTERVAL_MS = 500;
 
 export function FollowedTag({ id }: { readonly id: string }): ReactNode {
-  const isFollowed = useView(({ isFollowing, chosenItem }) => isFollowing && chosenItem === id);
+  const isFollowed = useView(({ layout, chosenItem }) => layout.isFollowing && chosenItem === id);
   return isFollowed ? (
     <>
       {" "}

@@ -5,7 +5,6 @@ import { initialItemPayload, itemNames } from "../../../../../data/datasets/item
 import { compareVersions, type Item } from "../../../../../model/protocol/item.ts";
 import type { MergedItems } from "../../../../../model/protocol/shards/shardSearch.ts";
 import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { openResult } from "../../../../controllers/search/search.ts";
 import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { describeMissingResult, describeWrongResult } from "../../../../narration/shards/shardedSearchText.ts";
@@ -74,7 +73,7 @@ export function MergedResults(props: MergedResultsProps): ReactNode {
               )}
             </>
           }
-          onPress={item === undefined || hidesMarks ? undefined : () => openResult(services, item)}
+          onPress={item === undefined || hidesMarks ? undefined : () => services.store.getState().openResult(item)}
         />
       ))}
     </ol>

@@ -4,7 +4,6 @@ import { type ReactNode, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { ReplicaPair, SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { showSearchPair } from "../../../../controllers/viewNavigation.ts";
 import { formatNames } from "../../../../store/format.ts";
 import { findDisagreeingReplicas } from "../../../../store/search/searchPair.ts";
 import { CRAMPED_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
@@ -31,8 +30,8 @@ export function PairOffer({ comparison }: { readonly comparison: SearchCompariso
     setLast({ comparison, subject, pair: findDisagreeingReplicas(comparison) ?? kept });
   if (kept === undefined) return null;
   const open = (): void => {
-    showSearchPair({ store }, kept);
-    if (isCramped) store.setState({ isPanelOpen: false });
+    store.getState().openMapPair(kept);
+    if (isCramped) store.getState().closePanel();
   };
   return (
     <LinkButton isTarget onPress={open}>

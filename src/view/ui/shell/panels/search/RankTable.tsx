@@ -6,7 +6,6 @@
 import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../../../model/protocol/events/events.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { openResult } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import {
@@ -95,7 +94,11 @@ function Cell({ cell, why, rowScore }: CellProps & { readonly rowScore: number }
 function ItemName({ row: { item, score } }: { readonly row: SearchRow }) {
   const services = useServices();
   return (
-    <button type="button" className="search-item row wide ink" onClick={() => openResult(services, item)}>
+    <button
+      type="button"
+      className="search-item row wide ink"
+      onClick={() => services.store.getState().openResult(item)}
+    >
       <Swatch payload={item.payload} />
       <span className="breaks grow narrow">
         {item.payload.name}

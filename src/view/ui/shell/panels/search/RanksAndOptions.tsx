@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { openResult, showSentSearch } from "../../../../controllers/search/search.ts";
+import { showSentSearch } from "../../../../controllers/search/search.ts";
 import { describeSimilarityMetric } from "../../../../controllers/search/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/search/clientSearchText.ts";
@@ -67,7 +67,7 @@ export default function RanksAndOptions(): ReactNode {
       </div>
       <ClientSection cluster={config.cluster} />
       {config.cluster.searchIndex === undefined ? null : <HnswSearchPath comparison={comparison} />}
-      <LinkButton isTarget onPress={() => openResult(services, undefined)}>
+      <LinkButton isTarget onPress={() => services.store.getState().openResult(undefined)}>
         Product page and search counts
       </LinkButton>
     </div>

@@ -3,7 +3,6 @@
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../controllers/search/search.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
@@ -18,14 +17,11 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
   const isShown = useView(({ search: { sent } }) => sent?.clientId === client && sent.at === askedAt);
   const worth = describeMergedAnswerQuality(answer);
   const show = () =>
-    updateSearch(
-      { store },
-      {
-        sent: isShown
-          ? undefined
-          : { clientId: client, at: askedAt, label: `${name}, ${formatClock(askedAt)}`, answer },
-      },
-    );
+    store
+      .getState()
+      .chooseSentSearch(
+        isShown ? undefined : { clientId: client, at: askedAt, label: `${name}, ${formatClock(askedAt)}`, answer },
+      );
   return (
     <li>
       <button type="button" className="link-button" aria-pressed={isShown} onClick={show}>

@@ -1,8 +1,9 @@
 /** A result's page: its vector below the query's, and then the item itself and its recommendations. */
+
 import { type ReactNode, useEffect } from "react";
 import { explainResult } from "../../../../narration/search/resultExplanation.ts";
 import { hasOpenQuestion, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
-import type { ResultStory } from "../../../../store/search/searchState.ts";
+import type { ResultStory } from "../../../../store/search/searchPanelState.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { ProductActions } from "./result/ProductActions.tsx";
@@ -21,8 +22,8 @@ import "./result/resultPage.css";
 function Explanation({ sentence, reason, isWrong }: ResultStory): ReactNode {
   const { store } = useServices();
   useEffect(() => {
-    store.setState({ resultStory: { sentence, reason, isWrong } });
-    return () => store.setState({ resultStory: undefined });
+    store.getState().explainResult({ sentence, reason, isWrong });
+    return () => store.getState().explainResult(undefined);
   }, [store, sentence, reason, isWrong]);
   return (
     <p className="quiet">

@@ -4,8 +4,8 @@ import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
+import type { SearchQuery } from "../../../../store/search/searchState.ts";
 import { buildSearchTable, summarizeSearchFaults } from "../../../../store/search/searchTable.ts";
-import type { SearchQuery } from "../../../../store/uiState.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 const MAX_ANNOUNCED_ITEMS = 3;

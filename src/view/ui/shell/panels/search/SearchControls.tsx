@@ -16,7 +16,7 @@ function NeighbourCount() {
   const type = (text: string) => {
     setTyped(text);
     const value = parseResultCount(text);
-    if (value !== undefined) store.setState({ searchK: value });
+    if (value !== undefined) store.getState().chooseResultCount(value);
   };
   return (
     <label className="field-with-unit row target">
@@ -47,7 +47,7 @@ export function SearchControls() {
         <input
           type="checkbox"
           checked={showsOnlyDifferences}
-          onChange={({ target }) => store.setState({ showsOnlyDifferences: target.checked })}
+          onChange={({ target }) => store.getState().showOnlyDifferences(target.checked)}
         />
         differences only
       </label>

@@ -1,7 +1,6 @@
 /** The bottom of the search panel, which opens the options and sends the query as a real request. */
 
 import type { ReactNode } from "react";
-import { updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { selectSearchingClient, selectSearchPage } from "../../../../store/search/searchPanel.ts";
@@ -27,7 +26,7 @@ export function SearchFooter({ onSend }: SearchFooterProps): ReactNode {
   const canSend = (!isTaught || showsOptions || isOfShards) && query.vector !== undefined;
   return (
     <div className="search-footer row wrap apart line-above">
-      <LinkButton isTarget onPress={() => updateSearch({ store }, { page: showsOptions ? "results" : "options" })}>
+      <LinkButton isTarget onPress={() => store.getState().showSearch({ page: showsOptions ? "results" : "options" })}>
         {showsOptions ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
       </LinkButton>
       <SendToPhonesButton />

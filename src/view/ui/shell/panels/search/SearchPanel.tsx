@@ -3,7 +3,7 @@
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { sendSearch, setQuery, setTextQuery, showSearch } from "../../../../controllers/search/search.ts";
+import { sendSearch, setTextQuery } from "../../../../controllers/search/search.ts";
 import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import {
   areResultMarksHidden,
@@ -11,8 +11,8 @@ import {
   selectSearchPage,
   selectSentSearch,
 } from "../../../../store/search/searchPanel.ts";
+import { EMPTY_QUERY } from "../../../../store/search/searchState.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import { EMPTY_QUERY } from "../../../../store/uiState.ts";
 import { takeBufferedTyping } from "../../../shared/actions/typeAheadBuffer.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { IconButton } from "../../../shared/controls/IconButton.tsx";
@@ -59,7 +59,7 @@ function Results(): ReactNode {
   const isAnswered = useView((state) => state.comparison !== undefined);
   const showsOptions = useView(selectSearchPage) === "options";
   const sent = useView(selectSentSearch);
-  const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
+  const isFollowing = useView((state) => state.layout.isFollowing && !areResultMarksHidden(state));
   if (isOfShards && (vector !== undefined || showsOptions)) return <ShardSearch />;
   if (vector === undefined) return <Suggestions />;
   if (problem !== undefined && !isAnswered) return null;
@@ -82,7 +82,11 @@ function ItemQuery(): ReactNode {
   return (
     <p className="row apart strong breaks">
       <span>{label}</span>
-      <IconButton name="Try another search" Icon={X} onClick={() => setQuery(services, EMPTY_QUERY)} />
+      <IconButton
+        name="Try another search"
+        Icon={X}
+        onClick={() => services.store.getState().chooseQuery(EMPTY_QUERY)}
+      />
     </p>
   );
 }
@@ -92,7 +96,7 @@ function ItemPage(): ReactNode {
   return (
     <>
       <div className="search-head row">
-        <Button kind="quiet" onClick={() => showSearch(services)}>
+        <Button kind="quiet" onClick={() => services.store.getState().showSearch()}>
           <ArrowLeft size="1em" aria-hidden="true" />
           Back to the results
         </Button>
@@ -111,7 +115,7 @@ function WithheldPage(): ReactNode {
     if (!isFocusWanted) return;
     note.current?.focus();
     takeBufferedTyping();
-    store.setState({ searchFocusRequests: 0 });
+    store.getState().searchFieldFocused();
   }, [store, isFocusWanted]);
   return (
     <p ref={note} className="search-head quiet unringed" tabIndex={-1}>
@@ -129,7 +133,7 @@ function QueryPage(): ReactNode {
   };
   const wanted = useView((state) => state.searchFocusRequests);
   // A fulfilled request must not take the focus again when the field reappears.
-  const clearRequest = (): void => store.setState({ searchFocusRequests: 0 });
+  const clearRequest = (): void => store.getState().searchFieldFocused();
   return (
     <>
       <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>

@@ -2,7 +2,6 @@
 
 import { type ReactNode, useId } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import { openResult, updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import type { PreviewContext } from "../../../../narration/search/previewStories.ts";
 import { formatProductValue, getProductNote } from "../../../../narration/search/productNotes.ts";
@@ -34,7 +33,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
   const price = isShown ? formatProductValue(item.payload) : "";
   const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown, score };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
-  const open = (): void => openResult({ store }, item);
+  const open = (): void => store.getState().openResult(item);
   const write = awaited && <AwaitedWrite version={awaited} />;
   const current = now === undefined ? "" : formatProductValue(now);
   if (mark === "outdated" && price !== "" && current !== "" && current !== price) {
@@ -115,7 +114,7 @@ export function SearchPreview(): ReactNode {
   const { clientId, replicaId, isReplicaChosen, answer, mergedCount } = preview;
   const chosen = isReplicaChosen || (answer !== undefined && mergedCount === undefined) ? replicaId : undefined;
   const choose = (next: ReplicaId | undefined): void => {
-    if (next !== chosen) updateSearch(services, { replicaId: next });
+    if (next !== chosen) services.store.getState().chooseSearchSource({ replicaId: next });
   };
   const role = comparison.answers.length > MAX_TABS ? "group" : "tabpanel";
   return (

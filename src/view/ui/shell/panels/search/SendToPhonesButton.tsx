@@ -1,7 +1,6 @@
 /** Lets a presenter send the current search to the students' phones when no lesson is open. */
 import { hasProductClients } from "../../../../../data/classroom/phoneOrders.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
-import { updateClassSession } from "../../../../store/lessons/updateClassSession.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
@@ -22,11 +21,7 @@ export function canSendToPhones(state: ViewState): boolean {
 export function SendToPhonesButton() {
   const { store } = useServices();
   if (!useView(canSendToPhones)) return null;
-  const send = () => {
-    updateClassSession(store, () => ({ sentSearch: store.getState().query.label, markedShopId: undefined }));
-    // Make space for the tally of the phones' results.
-    store.getState().closePanel();
-  };
+  const send = store.getState().sendSearchToPhones;
   return (
     <Button className="fixed unbroken" onClick={send}>
       Send to phones

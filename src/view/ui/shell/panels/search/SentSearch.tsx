@@ -3,7 +3,6 @@
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/requests/receipt.ts";
-import { openResult } from "../../../../controllers/search/search.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,
@@ -46,7 +45,7 @@ function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
     </>
   );
   const row = { id, name: item?.payload.name ?? name, payload: item?.payload, score, isAbsent, isWrong, note };
-  return <ResultRow {...row} value={price} onPress={item && (() => openResult(services, item))} />;
+  return <ResultRow {...row} value={price} onPress={item && (() => services.store.getState().openResult(item))} />;
 }
 
 export function SentSearch({ search }: { readonly search: UserSearch }): ReactNode {

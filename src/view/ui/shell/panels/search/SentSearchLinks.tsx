@@ -1,6 +1,5 @@
 /** The ways to leave a sent search, or to shorten the wait for its answer. */
 import type { ReactNode } from "react";
-import { updateSearch } from "../../../../controllers/search/search.ts";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
@@ -15,7 +14,7 @@ export function SentSearchLinks({ isPending }: { readonly isPending: boolean }):
   const speedUp = (): Promise<void> => performStoryAction(services, { kind: "play", rate: 1 });
   return (
     <p className="row wrap apart">
-      <LinkButton isTarget onPress={() => updateSearch(services, { sent: undefined })}>
+      <LinkButton isTarget onPress={() => services.store.getState().chooseSentSearch(undefined)}>
         Back to the preview
       </LinkButton>
       {isPending && (isSlow || !isPlaying) ? (

@@ -4,14 +4,13 @@ import { type ReactNode, useEffect, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeShardReplies } from "../../../../narration/search/searchSourceText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { describeShardPreview } from "../../../../narration/shards/shardPreviewText.ts";
 import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
-import type { SentSearchState } from "../../../../store/search/searchState.ts";
+import type { SentSearchState } from "../../../../store/search/searchPanelState.ts";
 import { selectSentQuery, selectShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
@@ -62,7 +61,7 @@ function SentResults({ answer }: { readonly answer: MergedAnswer }): ReactNode {
     void notifyOnError(services, async () => {
       const found = await services.session.ask("mergedItems", number);
       if (found && services.store.getState().search.sent === sent)
-        updateSearch(services, { sent: { ...sent, items: found } });
+        services.store.getState().chooseSentSearch({ ...sent, items: found });
     });
   }, [services, sent]);
   return <MergedResults answer={answer} items={items} />;

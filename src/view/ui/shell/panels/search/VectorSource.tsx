@@ -4,7 +4,6 @@ import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { ResultVectors } from "../../../../../model/protocol/search/resultVectors.ts";
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { showSearch, updateSearch } from "../../../../controllers/search/search.ts";
 import type { AnswerVerdict } from "../../../../narration/search/searchSourceText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
@@ -38,7 +37,7 @@ export function VectorSource({
       const state = services.store.getState();
       const part = selectShardPreview(state)?.parts.find(({ shard }) => shard === vectors.shard);
       state.showShard(vectors.shard);
-      showSearch(services, { page: "item", item: listing.item, replicaId: part?.asked.at(-1)?.copy });
+      services.store.getState().showSearch({ page: "item", item: listing.item, replicaId: part?.asked.at(-1)?.copy });
     };
     return (
       <>
@@ -59,7 +58,7 @@ export function VectorSource({
         hidesMarks={false}
         panelId={panelId}
         judge={(replicaId) => judgeCopy(vectors, replicaId)}
-        onChoose={(replicaId) => updateSearch(services, { replicaId })}
+        onChoose={(replicaId) => services.store.getState().chooseSearchSource({ replicaId })}
       />
       <section id={panelId} className="vector-panel column" role={role} aria-label="Similarity to the query">
         {children}

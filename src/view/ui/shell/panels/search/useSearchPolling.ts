@@ -2,13 +2,14 @@
  * Keeps every replica's results for the current query up to date. The observer runs the query, so the run is
  * unaffected.
  */
+
 import { useEffect } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";
 import type { ClientId } from "../../../../../base/ids.ts";
 import { lazyModule } from "../../../../../base/lazyModules.ts";
+import type { SearchResults } from "../../../../store/search/searchActions.ts";
 import { isSearchOpen, selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import type { ViewState } from "../../../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
 
@@ -24,7 +25,7 @@ async function search(
   vector: Float32Array,
   k: number,
   client: ClientId | undefined,
-): Promise<Partial<ViewState>> {
+): Promise<SearchResults> {
   if (client === undefined) return { comparison: await session.ask("search", vector, k) };
   const { buildShardPreview } = await shardPreviewModule.load();
   const compared = await session.ask("shardSearch", vector, k, client);
@@ -45,19 +46,13 @@ function pollSearch(services: AppServices, vector: Float32Array, client: ClientI
       // A query can fail temporarily, for example while the worker cannot download its script.
       const hasRecovered = query.problem?.startsWith(PROBLEM_PREFIX) === true;
       const answeredQuery = hasRecovered ? { ...query, problem: undefined } : query;
-      store.setState({ ...results, answeredQuery, query: answeredQuery });
+      store.getState().resultsArrived(results, answeredQuery);
     },
-    onProblem: (error) => {
-      const problem = `${PROBLEM_PREFIX}${errorMessage(error)}`;
-      store.setState(({ query, answeredQuery, comparison }) => ({
-        query: { ...query, problem },
-        comparison: answeredQuery.vector === vector ? comparison : undefined,
-      }));
-    },
+    onProblem: (error) => store.getState().searchFailed(vector, `${PROBLEM_PREFIX}${errorMessage(error)}`),
   });
   return () => {
     stop();
-    if (client !== undefined) store.setState({ shardPreview: undefined });
+    if (client !== undefined) store.getState().shardSearchStopped();
   };
 }
 

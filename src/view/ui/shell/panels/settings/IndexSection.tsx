@@ -10,7 +10,7 @@ import type {
   ReplicaIndexReport,
 } from "../../../../../model/protocol/search/indexReports.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { openSearch, setQuery, showSearch } from "../../../../controllers/search/search.ts";
+import { openSearch } from "../../../../controllers/search/search.ts";
 import { createVectorQuery } from "../../../../controllers/search/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
@@ -101,11 +101,11 @@ function Agreement({ report }: { readonly report: IndexReport }) {
   const sentence = describeAgreement(report);
   if (converged === undefined || converged.differing.length === 0) return <p className="note">{sentence}</p>;
   const ask = ({ id, payload, vector }: DivergentQuery, byKey: boolean) => {
-    store.setState({ searchK: k });
-    setQuery({ store }, createVectorQuery({ id, payload, values: vector }));
+    store.getState().chooseResultCount(k);
+    store.getState().chooseQuery(createVectorQuery({ id, payload, values: vector }));
     // The search field gets the focus only after a key press. After a click, a phone would open its keyboard.
     if (byKey) void openSearch({ store });
-    else showSearch({ store });
+    else store.getState().showSearch();
   };
   return (
     <details>

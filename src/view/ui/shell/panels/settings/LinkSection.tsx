@@ -61,7 +61,7 @@ function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose:
     choose({});
     place.current?.closest("section")?.scrollIntoView({ block: "start" });
     place.current?.querySelector("select")?.focus({ preventScroll: true });
-    store.setState({ shouldFocusLink: false });
+    store.getState().linkSettingsFocused();
   }, [isWanted, place, choose, store, openSections, setOpenSections]);
 }
 

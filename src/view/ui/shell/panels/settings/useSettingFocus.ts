@@ -18,7 +18,7 @@ export function useSettingFocus(): RefObject<HTMLDivElement | null> {
       setOpenSections({ [title]: true });
       return;
     }
-    store.setState({ settingToFocus: undefined });
+    store.getState().settingFocused();
     if (label === undefined || label.closest("fieldset[disabled]")) return;
     const isField = label instanceof HTMLLabelElement;
     const control = isField ? label.control : label.closest("button");

@@ -3,6 +3,7 @@
  * arrow keys move within a group. Enter, Space, a click or a right-click opens the action menu. A click on a message
  * inspects it.
  */
+
 import { present } from "../../../../../base/assert.ts";
 import {
   type Address,
@@ -14,7 +15,7 @@ import {
   replicaId,
 } from "../../../../../base/ids.ts";
 import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
-import type { Selection } from "../../../../store/viewStore.ts";
+import type { Selection } from "../../../../store/selection/selectionState.ts";
 
 /** Replicas and clients are HTML. Links are SVG. */
 type FigureElement = HTMLElement | SVGElement;

@@ -5,8 +5,8 @@ import { machineName, shardName } from "../../../../../model/protocol/shards/sha
 import { canRemoveMachine } from "../../../../narration/shards/rebalancePlan.ts";
 import { secondsUntilRepair } from "../../../../narration/shards/shardRepairText.ts";
 import { findGroup, findMemberRole, getRoleLabels } from "../../../../store/controller/controllerStatusText.ts";
+import type { HypotheticalChange } from "../../../../store/selection/selectionState.ts";
 import type { MachineSummary } from "../../../../store/shards/shardedSelectors.ts";
-import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { MemberMark } from "../stage/MemberMark.tsx";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
@@ -105,7 +105,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, pr
       entriesIn={(now) =>
         buildMachineMenu(machine, { isHealable, canLeave: isSpare, warning: rollingRestartWarning(now) })
       }
-      onChoose={isChoice ? () => store.setState({ previewedChange: { ...fate, machine: machine.id } }) : undefined}
+      onChoose={isChoice ? () => store.getState().previewChange({ ...fate, machine: machine.id }) : undefined}
     >
       <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>
         {name}

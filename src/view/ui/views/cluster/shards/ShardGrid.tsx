@@ -213,7 +213,7 @@ export default function ShardGrid() {
   useMessages(field, sharded !== undefined);
   const states = sharded?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
-  useEffect(() => () => services.store.setState({ previewedChange: undefined }), [services, states]);
+  useEffect(() => () => services.store.getState().previewChange(undefined), [services, states]);
   const death = useMemo(
     () =>
       sharded === undefined || config === undefined

@@ -1,8 +1,9 @@
 /** The zone headers of the shard grid. Each brackets its machines and has a menu of actions for all of them. */
+
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import { type MachineId, type ShardsConfig, zoneOf } from "../../../../../model/protocol/shards/shards.ts";
+import type { HypotheticalChange } from "../../../../store/selection/selectionState.ts";
 import { getRunningMachinesInZone } from "../../../../store/shards/shardedSelectors.ts";
-import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
 import { buildZoneMenu } from "./machineMenus.ts";
@@ -26,7 +27,7 @@ function Bracket({ sharded, previewedChange, zone, isNarrow }: BracketProps) {
   const isSupposed = previewedChange?.what === "dark" && previewedChange.zone === zone;
   const isChoice =
     previewedChange?.what === "dark" && !isSupposed && getRunningMachinesInZone(sharded, zone).length > 0;
-  const choose = () => services.store.setState({ previewedChange: { what: "dark", zone } });
+  const choose = () => services.store.getState().previewChange({ what: "dark", zone });
   return (
     <HeaderMenuButton
       className={`shards-zone wide to-middle one-line ${isSupposed ? "bold" : "strong"}`}

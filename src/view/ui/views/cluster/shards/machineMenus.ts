@@ -9,6 +9,7 @@ import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { describeControllerFault } from "../../../../store/controller/controllerStatusText.ts";
 import { getCompareBlockedReason } from "../../../../store/lessons/lessonProgress.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
+import type { HypotheticalChange } from "../../../../store/selection/selectionState.ts";
 import { summarizeController } from "../../../../store/shards/shardedController.ts";
 import {
   findPartitionSides,
@@ -17,7 +18,6 @@ import {
   type MachineSummary,
   summarizeMachines,
 } from "../../../../store/shards/shardedSelectors.ts";
-import type { HypotheticalChange } from "../../../../store/uiState.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 import { commandMenuEntry, createCommandAction, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
 import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/replicaMenu.ts";
@@ -29,7 +29,7 @@ import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/r
 export function createWhatIfAction(previewedChange: HypotheticalChange | undefined): (services: AppServices) => void {
   return ({ store }) => {
     const held = getCompareBlockedReason(store.getState());
-    if (held === undefined) store.setState({ previewedChange });
+    if (held === undefined) store.getState().previewChange(previewedChange);
     else store.getState().notify(held);
   };
 }

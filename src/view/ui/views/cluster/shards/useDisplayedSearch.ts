@@ -2,7 +2,6 @@
 
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../controllers/search/search.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
 import { isLessonOpen, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
@@ -30,7 +29,7 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   // Frames carry only the last few searches, so save the result of the user's own.
   useEffect(() => {
     const { sent } = store.getState().search;
-    if (found && sent && sent.answer === undefined) updateSearch({ store }, { sent: { ...sent, answer: found } });
+    if (found && sent && sent.answer === undefined) store.getState().chooseSentSearch({ ...sent, answer: found });
   }, [store, found]);
   // Hide the result while the playhead is before the end of the search.
   if (own !== undefined) {

@@ -3,7 +3,6 @@
  * updates replicas, links and messages on every frame.
  */
 
-import { resetWhatIfValues } from "../../../../controllers/lessons/closePreview.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { hasLessonText } from "../../../../store/lessons/lessonText.ts";
 import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
@@ -61,7 +60,7 @@ export function Stage() {
       const { selection, element } = figure;
       if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
       // Menus act on the real run, so close any what-if preview.
-      resetWhatIfValues(services);
+      services.store.getState().resetWhatIf();
       state.select(selection);
       setTarget(figure);
       setOpen(true);

@@ -18,7 +18,7 @@ export function offerPressToLesson(
     element.blur();
     focusNarration();
     void notifyOnError(services, async () =>
-      (await import("../../../teaching/lessons/lessonPlayback.ts")).answerLessonQuestion(services, replicaId),
+      (await import("../../../../controllers/lessons/lessonPlayback.ts")).answerLessonQuestion(services, replicaId),
     );
     return true;
   }

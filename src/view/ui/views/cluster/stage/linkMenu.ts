@@ -109,10 +109,7 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
     name: "Preview its search",
     perform: (services) => previewClient(services, clientId),
   };
-  const openWritePanel = ({ store }: AppServices): void => {
-    store.setState({ chosenClient: clientId });
-    store.getState().openWritePanel();
-  };
+  const openWritePanel = ({ store }: AppServices): void => store.getState().writeAsClient(clientId);
   const writing: MenuEntry = { id: "write", name: "Write…", perform: openWritePanel };
   const reading: MenuEntry = {
     id: "read",

@@ -13,7 +13,8 @@ import { searchOnReplica } from "../../../../controllers/search/search.ts";
 import { type ClusterKindText, selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
-import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
+import type { ReplicaSummary } from "../../../../store/runState.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
 import { distanceMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
 import {

@@ -4,7 +4,8 @@ import { dispatchCommand, getLatestState } from "../../../../controllers/dispatc
 import { takeStep } from "../../../../controllers/steps/steps.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
-import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
+import type { ReplicaSummary } from "../../../../store/runState.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
 import type { MenuEntry } from "./menuEntry.ts";
 
 function explainBlockedTimer(replica: ReplicaSummary): string | undefined {

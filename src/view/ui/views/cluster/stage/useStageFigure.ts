@@ -8,9 +8,7 @@ import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiv
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { closePartitionPanel } from "../../../../controllers/faults/partitionForm.ts";
 import { openInspector } from "../../../../controllers/inspection/inspector.ts";
-import { resetWhatIfValues } from "../../../../controllers/lessons/closePreview.ts";
 import { withUndrawnClients } from "../../../../layout/faults/partitionFromLine.ts";
 import { type StageLayout, undirectedLinkKey } from "../../../../layout/stage/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
@@ -18,7 +16,7 @@ import { identifyMessage, selectInspected } from "../../../../store/inspection/i
 import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { hidesVerdict } from "../../../../store/lessons/lessonText.ts";
 import { selectWithheld } from "../../../../store/search/indexState.ts";
-import type { Selection } from "../../../../store/viewStore.ts";
+import type { Selection } from "../../../../store/selection/selectionState.ts";
 import {
   type ClusterFigure,
   resolveTabStops,
@@ -51,9 +49,8 @@ const OBSERVED_STATE_KEYS = [
   "showsProtocolMarks",
   "isPresenting",
   "lessonProgress",
-  "isPanelOpen",
-  "panel",
-  "inspected",
+  "layout",
+  "panelCover",
 ] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
@@ -163,7 +160,7 @@ class StageController {
       onCut: ({ groups }) => {
         const { store } = this.#services;
         const { clients } = store.getState();
-        closePartitionPanel(store);
+        store.getState().uncoverPanel("partitionForm");
         void dispatchCommand(this.#services, { kind: "partition", groups: withUndrawnClients(groups, clients) });
       },
     });
@@ -225,7 +222,7 @@ class StageController {
     if (offerPressToLesson(services, this.#elements.surface, undefined)) return;
     // A preview's messages do not exist in the real run.
     if (services.store.getState().preview === undefined) openInspector(services, message);
-    else resetWhatIfValues(services);
+    else services.store.getState().resetWhatIf();
   }
 
   #focused(selection: Selection | undefined): void {

@@ -11,9 +11,9 @@ import { describeModeResult } from "../../../../narration/writes/modeResultText.
 import { MODE_TITLES } from "../../../../store/clusterKind.ts";
 import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
 import { formatCount, formatList } from "../../../../store/format.ts";
+import type { WriteListName } from "../../../../store/layout/dialogs.ts";
 import { countFailedSearches, selectWriteFailures } from "../../../../store/requests/failedRequests.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import type { WriteListName } from "../../../../store/uiState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { countLateLosses, selectLossFigures } from "../../../../store/writes/lostWrites.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";

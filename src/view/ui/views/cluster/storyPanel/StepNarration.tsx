@@ -10,7 +10,11 @@ import { StoryLayout } from "./StoryPanel.tsx";
 export default function StepNarration({ children }: { readonly children: ReactNode }): ReactNode {
   const story = useEqualView((state) => selectStepStory(state) ?? selectItemStory(state));
   const hasHint = useView(
-    (state) => state.stepped !== undefined && !state.isPanelOpen && state.view === "stage" && !isShardOverview(state),
+    (state) =>
+      state.stepped !== undefined &&
+      state.layout.sidePanel === undefined &&
+      state.view === "stage" &&
+      !isShardOverview(state),
   );
   if (story === undefined) return children;
   const note = hasHint ? { note: "Select a message or a replica to inspect it." } : {};

@@ -22,7 +22,7 @@ export function WhatNextLink() {
   const { store } = useServices();
   return (
     <div className="steps-next">
-      <LinkButton onPress={() => store.setState({ areSuggestionsDismissed: false })}>What next?</LinkButton>
+      <LinkButton onPress={() => store.getState().askForSuggestion()}>What next?</LinkButton>
     </div>
   );
 }

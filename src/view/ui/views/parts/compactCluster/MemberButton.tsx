@@ -1,7 +1,6 @@
 /** A member's glyph in the compact cluster. Pressing it opens the member's menu. */
 import { type MouseEvent, memo, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from "react";
 import { type Address, isReplica } from "../../../../../base/ids.ts";
-import { resetWhatIfValues } from "../../../../controllers/lessons/closePreview.ts";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import { offerPressToLesson } from "../../cluster/stage/lessonPress.ts";
@@ -34,7 +33,7 @@ export const MemberButton = memo(function MemberButton({ member, movedFocus }: M
   const press = ({ currentTarget, detail }: MouseEvent<HTMLElement>): void => {
     if (offerPressToLesson(services, currentTarget, kind === "replica" && isReplica(id) ? id : undefined)) return;
     // Menus act on the real run, so close any what-if preview.
-    resetWhatIfValues(services);
+    services.store.getState().resetWhatIf();
     setOpened(detail === 0 ? "key" : "pointer");
   };
   const description = describeMember(member);

@@ -1,6 +1,7 @@
 /** The story column of a diagram. Render it next to the `DiagramFrame` while `hasDiagramStory` is true. */
+
 import type { ReactNode } from "react";
-import type { ShownStory } from "../../../../store/viewStore.ts";
+import type { ShownStory } from "../../../../store/notices/noticeState.ts";
 import { useCurrentStory } from "../../../shared/hooks/diagramLag.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
 import "./diagramStory.css";

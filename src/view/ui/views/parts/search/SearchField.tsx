@@ -3,7 +3,7 @@
 import { Search } from "lucide-react";
 import { type FormEvent, type Ref, useEffect, useImperativeHandle, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { setQuery, setTextQuery } from "../../../../controllers/search/search.ts";
+import { setTextQuery } from "../../../../controllers/search/search.ts";
 import { isSearchedByItem, selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
@@ -93,7 +93,7 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
   const submit = (event: FormEvent) => {
     event.preventDefault();
     // The label of a search for similar items is not a query text.
-    if (isLabel) setQuery(services, { ...query });
+    if (isLabel) services.store.getState().chooseQuery({ ...query });
     else type({ text, isSent: true });
   };
   return (

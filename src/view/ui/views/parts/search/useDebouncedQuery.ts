@@ -1,7 +1,7 @@
 /** Search-as-you-type for the search field. */
 
 import { useEffect, useState } from "react";
-import { setTextQuery, updateSearch } from "../../../../controllers/search/search.ts";
+import { setTextQuery } from "../../../../controllers/search/search.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 const DEBOUNCE_MS = 300;
@@ -27,7 +27,7 @@ export function useDebouncedQuery() {
     const { search, query: asked } = services.store.getState();
     if (typed === undefined) return undefined;
     // An earlier text that is still being embedded must not replace this draft.
-    if (search.pendingText !== undefined) updateSearch(services, { pendingText: undefined });
+    if (search.pendingText !== undefined) services.store.getState().awaitEmbedding(undefined);
     // A search for similar items has no text either, but emptying the field must clear it.
     const isUnchanged = typed.text === asked.text && asked.itemId === undefined;
     if (!typed.isSent && isUnchanged) return undefined;

@@ -63,7 +63,7 @@ it.each([
 ])("opens %s for a view, and closes the view with the shard", async (_, file, shard, sentence) => {
   const { store } = await open(file, 6);
   // The product was chosen before the run had shards, and may belong to another shard.
-  store.setState({ chosenItem: "p-001" });
+  store.patchState({ chosenItem: "p-001" });
   store.getState().openView("logs");
   expect(store.getState().chosenItem).toBeUndefined();
   await vi.waitFor(() =>
@@ -239,7 +239,7 @@ it("starts a preset without the shards and the workload of a scenario", async ()
   const page = await open({ shards, workload: { writesPerSecond: 0 } }, 3);
   const scenario = loadBuiltInScenario("split-brain");
   if (scenario?.ok !== true) throw new Error("the scenario is missing");
-  page.store.setState({ scenario: builtInToLoadedScenario(scenario.value) });
+  page.store.patchState({ scenario: builtInToLoadedScenario(scenario.value) });
   await startPreset(page, presetNamed("patroni"));
   const { config } = (await page.session.inputs()).inputs;
   expect([config.shards, config.workload]).toEqual([undefined, { ...firstPageRun(1).workload, askAgainAfter: 0 }]);

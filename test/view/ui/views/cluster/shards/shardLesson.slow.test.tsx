@@ -39,7 +39,7 @@ async function withSeventh(shards: Partial<ShardsConfig> = {}) {
     const answer = { reveal: ZERO, value: 2, curve: [], provided: [] };
     const plan = lesson.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
     act(() =>
-      page.store.setState({
+      page.store.patchState({
         scenario,
         lessonProgress: { ...createLessonProgress(lesson, plan), sceneIndex: at, step },
       }),
@@ -113,7 +113,7 @@ it("opens the search panel during free exploration", async () => {
   const { scenario, lessonProgress } = store.getState();
   if (scenario === undefined || lessonProgress === undefined) throw new Error("No lesson is played.");
   const free = { ...scenario, lesson: undefined, suspendedLesson: { scenario, progress: lessonProgress } };
-  act(() => store.setState({ scenario: free, lessonProgress: undefined }));
+  act(() => store.patchState({ scenario: free, lessonProgress: undefined }));
   await user.keyboard("/");
   expect(await screen.findByRole("textbox", { name: "Search products" })).toHaveFocus();
 });

@@ -43,7 +43,7 @@ async function opened(name: string) {
     run.runUntil(until);
     await page.emit({ ...captureShardedFrame(run), playing: false });
     act(() =>
-      page.store.setState({
+      page.store.patchState({
         scenario,
         lessonProgress: { ...createLessonProgress(lesson, plan), sceneIndex: at, step },
       }),

@@ -12,7 +12,6 @@ import {
   INITIAL_HOLDINGS_CURSOR,
 } from "../../../../../../src/model/protocol/replication/replicaContents.ts";
 import { shardName } from "../../../../../../src/model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../../../src/view/controllers/search/search.ts";
 import { isLectureId } from "../../../../../../src/view/store/lessons/lectureState.ts";
 import { replayEarlyInput } from "../../../../../../src/view/ui/shared/actions/keyboard.ts";
 import { recordEarlyInput, takeEarlyInput } from "../../../../../../src/view/ui/shared/startup/earlyInput.ts";
@@ -167,7 +166,7 @@ describe("a sharded cluster", () => {
     await grid();
     await emit(frame);
     // A shard's event feed uses the replica's number, not the machine's.
-    await act(async () => store.setState({ feed: [done({ kind: "crash", replicaId: replicaId(2) }, seconds(1))] }));
+    await act(async () => store.patchState({ feed: [done({ kind: "crash", replicaId: replicaId(2) }, seconds(1))] }));
     await user.keyboard("b");
     await waitFor(() => expect(session.sought).toEqual([seconds(1)]));
     expect(await screen.findByText("1.000 s: You killed m4.")).toBeVisible();
@@ -191,7 +190,7 @@ describe("a sharded cluster", () => {
     });
     await grid();
     const search = (at: number) =>
-      act(async () => updateSearch({ store }, { sent: { clientId: clientId(1), at: seconds(at), label: "boots" } }));
+      act(async () => store.getState().chooseSentSearch({ clientId: clientId(1), at: seconds(at), label: "boots" }));
     await search(3);
     await user.keyboard("k");
     await waitFor(() => expect(store.getState().undoRuns).toHaveLength(1));
@@ -393,7 +392,7 @@ describe("a sharded cluster", () => {
     const { client, askedAt } = answer;
     await user.keyboard("boots{Enter}");
     await waitFor(() => expect(store.getState().query.text).toBe("boots"));
-    await act(async () => updateSearch({ store }, { sent: { clientId: client, at: askedAt, label: "boots", answer } }));
+    await act(async () => store.getState().chooseSentSearch({ clientId: client, at: askedAt, label: "boots", answer }));
     expect(panel.getByText(/heard from [1-5] of 6 shards/)).toBeVisible();
     expect(panel.getAllByText("missing from D: no reply")[0]?.closest(".result")).toHaveAttribute("data-absent");
   });
@@ -408,7 +407,7 @@ describe("a sharded cluster", () => {
     const { client, askedAt: at } = answer;
     const show = (shown: typeof answer) =>
       act(async () =>
-        updateSearch({ store }, { sent: { clientId: client, at, label: store.getState().query.label, answer: shown } }),
+        store.getState().chooseSentSearch({ clientId: client, at, label: store.getState().query.label, answer: shown }),
       );
     await show({ ...answer, outcome: "whole", missing: [] });
     expect(panel.getByRole("status")).toHaveTextContent(/heard from 6 of 6 shards\. Result: correct\.$/);

@@ -4,7 +4,6 @@ import { act, screen, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { seconds } from "../../../../../../src/base/units.ts";
 import type { SearchComparison } from "../../../../../../src/model/protocol/search/searchComparison.ts";
-import { updateSearch } from "../../../../../../src/view/controllers/search/search.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../../support/renderApp.tsx";
@@ -27,7 +26,7 @@ it("moves nothing when the search opens or shows a replica's own data", async ()
   await user.keyboard("/");
   await getStage().findByText("would answer");
   expect(listPlaces()).toEqual(places);
-  act(() => updateSearch({ store }, { replicaId: r3 }));
+  act(() => store.getState().chooseSearchSource({ replicaId: r3 }));
   expect(getStage().queryByText("would answer")).toBeNull();
   expect(listPlaces()).toEqual(places);
 });
@@ -36,6 +35,6 @@ it("has no badge when the client would get no answer", async () => {
   const { user, store } = await renderApp({ frame: healthyTrio, shows: "plain", comparison: buildComparison(true) });
   await user.keyboard("/");
   await getStage().findByText("would answer");
-  act(() => store.setState({ comparison: buildComparison(false) }));
+  act(() => store.patchState({ comparison: buildComparison(false) }));
   expect(getStage().queryByText("would answer")).toBeNull();
 });

@@ -559,11 +559,11 @@ describe("a presented stage", () => {
   it("distinguishes uncommitted entries, and explains only the symbols of the simple view", async () => {
     const { services, emit } = await renderStage({ frame: electionOfFive });
     act(() =>
-      services.store.setState({
+      services.store.patchState({
         isPresenting: true,
         scenario: createSandboxScenario(),
         showsProtocolMarks: false,
-        isPanelOpen: false,
+        panelMode: "closed",
       }),
     );
     await emit();

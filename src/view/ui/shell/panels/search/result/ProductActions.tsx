@@ -4,11 +4,9 @@ import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../../../base/ids.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
-import { setQuery } from "../../../../../controllers/search/search.ts";
 import { createSimilarItemsQuery } from "../../../../../controllers/search/searchQueries.ts";
 import { selectSupports } from "../../../../../store/featureSupport.ts";
 import { isLessonOpen } from "../../../../../store/lessons/lessonProgress.ts";
-import { withViews } from "../../../../../store/openViews.ts";
 import { buildSearchTable } from "../../../../../store/search/searchTable.ts";
 import { findWhyQuestion } from "../../../../../store/search/searchWhy.ts";
 import { Button } from "../../../../shared/controls/Button.tsx";
@@ -31,9 +29,8 @@ export function ProductActions({ item, comparison, replicaId }: ProductActionsPr
     ?.cells.find((one) => one.replicaId === replicaId);
   const why = useEqualView(({ feed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, feed));
   const { askWhy } = store.getState();
-  const findSimilar = (): void => setQuery({ store }, createSimilarItemsQuery(item));
-  const showHistory = (): void =>
-    store.setState({ chosenItem: item.id, isPanelOpen: false, ...withViews(["history"]) });
+  const findSimilar = (): void => store.getState().chooseQuery(createSimilarItemsQuery(item));
+  const showHistory = (): void => store.getState().showItemHistory(item.id);
   return (
     <div className="buttons">
       <Button onClick={findSimilar}>Find similar</Button>

@@ -3,7 +3,6 @@
 import type { ReactNode } from "react";
 import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
-import { openResult } from "../../../../../controllers/search/search.ts";
 import { selectDataset } from "../../../../../controllers/search/searchQueries.ts";
 import { RowFinder } from "../../../../files/importVectors/RowFinder.tsx";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";
@@ -15,7 +14,7 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
   const { store } = useServices();
   const dataset = useView(selectDataset);
   const receipts = useView((state) => state.receipts);
-  const openItem = (item: Item | undefined): void => openResult({ store }, item);
+  const openItem = (item: Item | undefined): void => store.getState().openResult(item);
   if (isImportedDataset(dataset)) {
     const choose = (id: string) => openItem(findImportedItem(dataset, id, receipts));
     return <RowFinder data={dataset} label="Find another item" showsFirst={false} onChoose={({ id }) => choose(id)} />;

@@ -5,7 +5,6 @@ import { type Address, isClient, isReplica } from "../../../../../../base/ids.ts
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
 import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../../controllers/search/search.ts";
 import { shownName } from "../../../../../names/shownNames.ts";
 import { describeMissingPrice, getProductStatus } from "../../../../../store/search/recommendations.ts";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";
@@ -39,10 +38,10 @@ export function ProductDetails({ product, drawn }: ProductDetailsProps): ReactNo
   const comparison = useClientComparison(answer, asked?.replicaId);
   const chooseSource = (value: string): void => {
     const next = choices.filter((choice) => String(choice) === value);
-    updateSearch(
-      { store },
-      { clientId: next.find(isClient) ?? store.getState().search.clientId, replicaId: next.find(isReplica) },
-    );
+    store.getState().chooseSearchSource({
+      clientId: next.find(isClient) ?? store.getState().search.clientId,
+      replicaId: next.find(isReplica),
+    });
   };
   if (problem !== undefined) return <p className="quiet">Could not load the product: {problem}</p>;
   if (comparison === undefined) return <p className="quiet">Loading…</p>;

@@ -4,7 +4,6 @@ import { Check, CircleDashed, Hourglass, TriangleAlert } from "lucide-react";
 import type { ReactNode } from "react";
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
-import { openResult } from "../../../../../controllers/search/search.ts";
 import {
   buildRecommendations,
   explainRecommendations,
@@ -49,7 +48,7 @@ function Card({ card }: { readonly card: RecommendationCard }) {
         type="button"
         className={`product-card small rows frame ink raised pad-y-2 pad-x-2 ${mark === undefined ? "" : "marked"}`}
         data-mark={isLost ? "lost" : mark}
-        onClick={() => openResult({ store }, item)}
+        onClick={() => store.getState().openResult(item)}
       >
         <ProductTile payload={item.payload} />
         <Name className="strong breaks">{item.payload.name}</Name>

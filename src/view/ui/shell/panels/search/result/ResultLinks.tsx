@@ -17,12 +17,7 @@ export function ResultLinks({ itemId, shard, exists }: ResultLinksProps): ReactN
   const services = useServices();
   const isScripted = useView((state) => selectLessonProgress(state) !== undefined);
   const canWrite = useView((state) => state.clients.length > 0);
-  const write = (): void => {
-    const { showShard, openWritePanel } = services.store.getState();
-    if (shard !== undefined) showShard(shard);
-    services.store.setState({ chosenItem: itemId });
-    openWritePanel();
-  };
+  const write = (): void => services.store.getState().writeToItem(itemId, shard);
   if (isScripted) return null;
   return (
     <div className="result-links buttons">

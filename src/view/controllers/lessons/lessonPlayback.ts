@@ -1,21 +1,19 @@
 /** Plays a lesson. The run advances to each scene's stop time and waits there until the user continues. */
 
-import { errorMessage } from "../../../../base/formatText.ts";
-import type { Micros } from "../../../../base/units.ts";
-import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
-import type { NarratedRun } from "../../../../data/scenarios/lessons/guessTrial.ts";
-import { formatGuess } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
-import type { Guess } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { startLesson } from "../../../controllers/runLifecycle.ts";
-import { saveCompletedLesson } from "../../../storage/completedLessons.ts";
-import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
+import { errorMessage } from "../../../base/formatText.ts";
+import type { Micros } from "../../../base/units.ts";
+import { inputsDigest } from "../../../data/scenarios/exportScenario.ts";
+import type { NarratedRun } from "../../../data/scenarios/lessons/guessTrial.ts";
+import { formatGuess } from "../../../data/scenarios/lessons/lessonAnswers.ts";
+import type { Guess } from "../../../model/protocol/lessons/lessonScenes.ts";
+import { saveCompletedLesson } from "../../storage/completedLessons.ts";
+import { isLessonLoading } from "../../store/lessons/lectureState.ts";
 import {
   applyNewPlan,
-  arriveAtStop,
   canAdvanceScene,
   createLessonProgress,
   getStopTime,
+  isExploringLesson,
   isPlayingToStop,
   type LessonProgress,
   nextScene,
@@ -24,11 +22,12 @@ import {
   resumeLessonProgress,
   selectLessonProgress,
   submitGuess,
-} from "../../../store/lessons/lessonProgress.ts";
-import type { LoadedScenario } from "../../../store/uiState.ts";
-import type { ViewState } from "../../../store/viewStore.ts";
-import type { AppServices } from "../../shared/hooks/appContext.ts";
-import type { LoadedLesson } from "./builtInLessons.ts";
+} from "../../store/lessons/lessonProgress.ts";
+import type { LoadedLesson, LoadedScenario } from "../../store/lessons/lessonState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { notifyOnError } from "../notifyOnError.ts";
+import { startLesson } from "../runLifecycle.ts";
+import type { AppServices } from "../services.ts";
 
 function hasScenes(scenario: LoadedScenario | undefined): scenario is LoadedLesson {
   return scenario?.lesson !== undefined;
@@ -45,8 +44,7 @@ function formatGuesses({ lesson, guesses }: LessonProgress): readonly string[] {
 /** Shows a step and moves the run to its stop time. */
 function showStep(services: AppServices, progress: LessonProgress): Promise<void> {
   const { store } = services;
-  // If the event for which a scene waits never happens in this run, only the text of the scene is shown.
-  store.setState({ lessonProgress: getStopTime(progress) === undefined ? arriveAtStop(progress) : progress });
+  store.getState().showLessonStep(progress);
   if (progress.step === "over") saveCompletedLesson(store.getState().scenario?.name ?? "", formatGuesses(progress));
   return moveRun(services, progress);
 }
@@ -84,11 +82,11 @@ async function withLoadingState(
   scenario: LoadedScenario,
   open: () => Promise<void>,
 ): Promise<void> {
-  store.setState({ loadingScenario: scenario });
+  store.getState().lessonLoadStarted(scenario);
   try {
     await open();
   } finally {
-    store.setState(({ loadingScenario }) => (loadingScenario === scenario ? { loadingScenario: undefined } : {}));
+    store.getState().lessonLoadEnded(scenario);
   }
 }
 
@@ -181,7 +179,7 @@ async function planCurrentRun(
 /** Resumes a lesson whose run is already open. Without `left`, it starts from the first scene. */
 export function resumeOpenLesson(services: AppServices, scenario: LoadedLesson, left?: ResumePoint): Promise<void> {
   const { store } = services;
-  store.setState({ scenario, isScenarioCardHidden: false });
+  store.getState().openScenario(scenario);
   return withLoadingState(services, scenario, async () => {
     const { plan, isChanged } = await planCurrentRun(services, scenario);
     if (store.getState().scenario === scenario)
@@ -204,7 +202,7 @@ async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal)
   } catch (error) {
     if (!isNewest()) return;
     await session.hold(undefined);
-    store.setState({ lessonProgress: undefined });
+    store.getState().abandonQuestions();
     store.getState().notify(`This lesson’s questions do not apply to this run: ${errorMessage(error)}`, "undo");
   }
 }
@@ -215,6 +213,15 @@ export async function restoreLessonRun(services: AppServices): Promise<void> {
   if (!hasScenes(scenario) || lessonProgress === undefined) return;
   // A new object identity signals that the lesson has restarted.
   await playLesson(services, { ...scenario, lesson: { ...scenario.lesson } }, lessonProgress);
+}
+
+/** Returns to the lesson's original run, at the step where the user left it. */
+export async function leaveSandbox(services: AppServices): Promise<void> {
+  const state = services.store.getState();
+  const suspendedLesson = isExploringLesson(state) ? state.scenario?.suspendedLesson : undefined;
+  if (suspendedLesson === undefined) return;
+  const { scenario, progress } = suspendedLesson;
+  await playLesson(services, { ...scenario, lesson: { ...progress.lesson } }, progress);
 }
 
 /** Applies a state transition to the current lesson. */
@@ -293,7 +300,6 @@ export function syncLessonWithRun(services: AppServices): () => void {
     }
     if (!isPlayingToStop(progress) || state.preview !== undefined) return;
     const goal = getStopTime(progress);
-    if (goal !== undefined && state.virtualNow >= goal && !state.playing)
-      store.setState({ lessonProgress: arriveAtStop(progress) });
+    if (goal !== undefined && state.virtualNow >= goal && !state.playing) store.getState().lessonStopReached();
   });
 }

@@ -1,0 +1,121 @@
+/**
+ * Decides what is open after each action, before any subscriber sees the new state. Actions therefore only record what
+ * the user asked for.
+ */
+
+import { keepIfEqual } from "../../../base/equality.ts";
+import { isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
+import { isAwaitingGuess, isLessonOpen, selectScenePair } from "../lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../lessons/puzzle.ts";
+import { resetWhatIf, selectActiveWhatIf } from "../lessons/whatIfState.ts";
+import { notify } from "../notices/noticeActions.ts";
+import { withRunUncovered, withViews } from "../openViews.ts";
+import { isShardOverview } from "../shards/shardSelection.ts";
+import type { PageState, StateChange } from "../uiState.ts";
+import { getViewName, isPageView, isStandaloneView, VIEWS } from "../views.ts";
+import { isSideLayer, orderLayers, viewHidesSidePanel } from "./layers.ts";
+import type { Layer, Layout } from "./layoutState.ts";
+
+/** In a presentation, Compare is a dialog instead. */
+export function fillsPage({ view, isPresenting }: PageState): boolean {
+  return view === "drill" || (view === "compare" && !isPresenting);
+}
+
+/** Following begins with the Write panel, and lasts until the side panel closes or a lesson opens. */
+function isFollowing({ panel, panelMode, loadingScenario }: PageState): boolean {
+  return loadingScenario === undefined && (panelMode === "following" || (panelMode === "open" && panel === "write"));
+}
+
+/** Only free play on the stage has a column to spare. The form acts on the real run, so it never shows a preview. */
+export function canShowPartitionPanel(state: PageState): boolean {
+  const { view, preview, viewport } = state;
+  return (
+    view === "stage" && preview === undefined && !viewport.isEmbedded && !isLessonOpen(state) && !isPuzzleOpen(state)
+  );
+}
+
+/** The inspector reads one shard of the real run, and could give away a lesson's answer. */
+function canShowInspector(state: PageState): boolean {
+  const { preview, loadingScenario } = state;
+  return preview === undefined && loadingScenario === undefined && !isAwaitingGuess(state) && !isShardOverview(state);
+}
+
+/** Returns a change if something that is open cannot stay open. */
+type Rule = (before: PageState, state: PageState) => StateChange | undefined;
+
+/** Compare and the drill hide the run, so they close when the user changes it, starts a lesson or asks for a setting. */
+const uncoverRun: Rule = (before, state) => {
+  if (!isPageView(state.view)) return undefined;
+  const lastStep = state.undoRuns.at(-1);
+  // Returning to the drill's table from one of its runs also adds an undo step.
+  const isRunChanged =
+    lastStep !== before.undoRuns.at(-1) &&
+    state.undoRuns.length >= before.undoRuns.length &&
+    lastStep?.scenario?.drillResult === undefined;
+  // The tab's lesson may be restored behind the view that the address asks for.
+  const startsLesson = state.loadingScenario !== undefined && state.requestedViews === undefined;
+  const needsRun = isRunChanged || startsLesson || state.settingToFocus !== before.settingToFocus;
+  return needsRun ? withRunUncovered(state) : undefined;
+};
+
+/** True while a dialog or view is open that can show only the real run, not a preview. */
+function blocksPreview(state: PageState): boolean {
+  const { dialog, view, sharded } = state;
+  const comparesReplicas = view === "map" && selectScenePair(state) !== undefined;
+  return (
+    (dialog !== undefined && dialog.kind !== "writes") ||
+    (isStandaloneView(view) && !isDiagramName(view) && !comparesReplicas && sharded === undefined)
+  );
+}
+
+/** Of a what-if preview and a view that cannot show it, the earlier one closes. */
+const separatePreview: Rule = (before, state) => {
+  const whatIf = selectActiveWhatIf(state);
+  if (whatIf === undefined || !blocksPreview(state)) return undefined;
+  return blocksPreview(before) && state.dialog === undefined ? withViews([], state) : { whatIf: resetWhatIf(whatIf) };
+};
+
+const dropPanelCover: Rule = (_, state) => {
+  const canShow = state.panelCover?.kind === "inspector" ? canShowInspector : canShowPartitionPanel;
+  return state.panelCover === undefined || canShow(state) ? undefined : { panelCover: undefined };
+};
+
+/** An iframe shows only the stage, the diagrams and the map. A history is of no use without its Write panel. */
+const fitIntoFrame: Rule = (before, state) => {
+  const { viewport, view, panel, panelMode, panelCover } = state;
+  const fitsPanel = panelCover === undefined && (panelMode === "closed" || (panel === "write" && view === "history"));
+  if (!viewport.isEmbedded || (fitsPanel && VIEWS[getViewName(view)].fitsEmbed)) return undefined;
+  const closed: StateChange = { ...withViews([]), panelMode: "closed", panelCover: undefined };
+  if (before.viewport.isEmbedded && before.layout.sidePanel === "write" && view === "stage") return closed;
+  const subject = view === "drill" ? "The failover drill" : "That";
+  return { ...closed, ...notify(state, `${subject} does not fit in this frame. Choose “Open full page” to see it.`) };
+};
+
+const RULES: readonly Rule[] = [uncoverRun, separatePreview, dropPanelCover, fitIntoFrame];
+
+/** Where the side panel and the timeline do not both fit, the one that was opened last hides the other. */
+function arrange(state: PageState, layers: readonly Layer[]): Layout {
+  const { viewport, panel, panelCover } = state;
+  const [side, timeline] = [layers.findIndex(isSideLayer), layers.indexOf("timeline")];
+  const wantsSide = side >= 0 && !fillsPage(state) && !viewHidesSidePanel(state);
+  const wantsTimeline = timeline >= 0 && !fillsPage(state) && !viewport.isEmbedded;
+  const compete = viewport.isSmall && wantsSide && wantsTimeline;
+  // The other panels belong to one shard.
+  const content = panelCover?.kind ?? (isShardOverview(state) ? "search" : panel);
+  return {
+    sidePanel: wantsSide && !(compete && timeline < side) ? content : undefined,
+    isTimelineExpanded: wantsTimeline && !(compete && side < timeline),
+    isFollowing: isFollowing(state),
+  };
+}
+
+/** The state that follows `before`, given that an action asks for `requested`. */
+export function decideLayout(before: PageState, requested: PageState): PageState {
+  let state = requested;
+  for (const rule of RULES) {
+    const change = rule(before, state);
+    if (change !== undefined) state = { ...state, ...change };
+  }
+  const layers = orderLayers(before, state);
+  return { ...state, layers, layout: keepIfEqual(before.layout, arrange(state, layers)) };
+}

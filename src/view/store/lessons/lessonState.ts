@@ -1,0 +1,57 @@
+/** The open scenario, lesson or puzzle. */
+
+import type { Micros } from "../../../base/units.ts";
+import type { Puzzle } from "../../../model/protocol/lessons/puzzle.ts";
+import type { RunInputs } from "../../../model/protocol/session.ts";
+import type { DrillResult } from "../drillResult.ts";
+import type { LessonDraft } from "./lessonDraft.ts";
+import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
+import type { WhatIfState } from "./whatIfState.ts";
+
+/** A scenario that is ready to play. It may be a plain scenario, a guided lesson or a puzzle. */
+export interface LoadedScenario {
+  readonly name: string;
+  readonly title: string;
+  readonly about: string;
+  readonly inputs: RunInputs;
+  /** The time at which the scenario opens, shortly before something happens. */
+  readonly at: Micros;
+  /** Playback speed in virtual seconds per real second. */
+  readonly speed: number;
+  /** Scenes of a lesson with questions; absent for other scenarios. */
+  readonly lesson?: GuidedLesson | undefined;
+  /** The goal and the rules of a puzzle; absent for other scenarios. */
+  readonly puzzle?: Puzzle | undefined;
+  /** Present only in a run that was opened from the failover drill. */
+  readonly drillResult?: DrillResult | undefined;
+  /** The lesson that the user suspended to open this scenario, and the progress to resume from. */
+  readonly suspendedLesson?: { readonly scenario: LoadedScenario; readonly progress: LessonProgress } | undefined;
+}
+
+export type LoadedLesson = LoadedScenario & { readonly lesson: GuidedLesson };
+
+export interface LessonState {
+  /** The lesson that is being played. `hidesLesson` hides its card. */
+  readonly scenario: LoadedScenario | undefined;
+  readonly isScenarioCardHidden: boolean;
+  /** The lesson that is being opened. Until it is ready, the page shows the previous run. */
+  readonly loadingScenario: LoadedScenario | undefined;
+  /** The progress of the most recently started lesson. Valid only while that lesson is open. */
+  readonly lessonProgress: LessonProgress | undefined;
+  /** The active what-if controls. */
+  readonly whatIf: WhatIfState | undefined;
+  /** True while a lesson's text waits for its view's code or data to load. */
+  readonly isAwaitingView: boolean;
+  /** The lesson being edited. It survives closing the editor. */
+  readonly lessonDraft: LessonDraft | undefined;
+}
+
+export const INITIAL_LESSON_STATE: LessonState = {
+  scenario: undefined,
+  isScenarioCardHidden: false,
+  loadingScenario: undefined,
+  lessonProgress: undefined,
+  whatIf: undefined,
+  isAwaitingView: false,
+  lessonDraft: undefined,
+};

@@ -1,0 +1,43 @@
+/** What the page tells the user: notices, and the story beside the stage. */
+
+import type { Micros } from "../../../base/units.ts";
+
+/** A notification shown over the stage, with an optional button. */
+export interface Notice {
+  readonly id: number;
+  readonly text: string;
+  readonly offers: "undo" | "redo" | "endScript" | undefined;
+  /** True when the message stays until it is dismissed or replaced. Otherwise it disappears by itself. */
+  readonly stays: boolean;
+}
+
+/** Real time in milliseconds after which a notice disappears. */
+export const NOTICE_DURATION_MS = 8_000;
+
+/** The story text that is currently on screen. */
+export interface ShownStory {
+  readonly sentence: string;
+  readonly reason: string;
+  readonly question?: string | undefined;
+  readonly warnsOfLoss?: true | undefined;
+}
+
+export interface NoticeState {
+  readonly notice: Notice | undefined;
+  /** Id of the run in which a notice has already said that the script continues. */
+  readonly scriptNoticeRunId: number | undefined;
+  /** The visible story, for screen readers and exported images. */
+  readonly shownStory: ShownStory | undefined;
+  /** True once the user has dismissed the suggested next steps. The story then only narrates. */
+  readonly areSuggestionsDismissed: boolean;
+  /** The heal time of the last conflict whose outcome the user has viewed. The story then moves on. */
+  readonly seenConflictAt: Micros | undefined;
+}
+
+export const INITIAL_NOTICE_STATE: NoticeState = {
+  notice: undefined,
+  scriptNoticeRunId: undefined,
+  shownStory: undefined,
+  areSuggestionsDismissed: false,
+  seenConflictAt: undefined,
+};

@@ -1,0 +1,18 @@
+/** Presenting the page to a class. */
+
+import type { Lecture } from "../lessons/lectureState.ts";
+
+export interface PresentingState {
+  /** True while the page is presented to a class. */
+  readonly isPresenting: boolean;
+  /** The lecture's state. It outlives `presents`, so that leaving presenter mode by accident does not lose votes. */
+  readonly lecture: Lecture | undefined;
+  /** The name of the suggested lecture that Next lesson follows. Undefined follows the catalog. */
+  readonly followedLecture: string | undefined;
+}
+
+export const INITIAL_PRESENTING_STATE: PresentingState = {
+  isPresenting: false,
+  lecture: undefined,
+  followedLecture: undefined,
+};

@@ -1,0 +1,17 @@
+/** The changes to the run state that come from no frame. `applyFrame.ts` makes all the others. */
+
+import type { StateChange, Transitions } from "./uiState.ts";
+
+export const runActions = {
+  /** Shows the error banner after the session could not return a frame. The next request may succeed. */
+  frameFailed: (state, message: string): StateChange => {
+    const { failure, virtualNow, config } = state;
+    if (failure !== undefined) return state;
+    return {
+      failure: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
+      playing: false,
+    };
+  },
+  /** Changes no field, but the new state object makes the components select their story again. */
+  storiesLoaded: (): StateChange => ({}),
+} satisfies Transitions;
