@@ -31,7 +31,7 @@ const LABEL_SIZES = [
 ] as const;
 
 /** Distance between the corners of a round outline, and between the places that are tried for a label. */
-const SAMPLE_SPACING_PX = 5;
+const STEP_PX = 5;
 /** Vertical distances from the outline at which a label still touches it. */
 const LABEL_OFFSETS = [0, 9, -9];
 /** Any closer to a client or to a replica outside the area, a label would seem to describe that figure. */
@@ -56,16 +56,14 @@ function outlineAroundCards(members: readonly ReplicaLayout[], layout: StageLayo
   }));
   const radius = 2 * padding;
   return convexHull(
-    cornersOf(inflateBox(boundsOf(corners), -radius)).flatMap((corner) =>
-      pointsAround(corner, radius, SAMPLE_SPACING_PX / 2),
-    ),
+    cornersOf(inflateBox(boundsOf(corners), -radius)).flatMap((corner) => pointsAround(corner, radius, STEP_PX / 2)),
   );
 }
 
 /** The tightest convex outline around the glyphs of `members`. */
 function wrapGlyphs(members: readonly ReplicaLayout[], { sizes }: StageLayout, padding: number): Polygon {
   return convexHull(
-    members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, SAMPLE_SPACING_PX)),
+    members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, STEP_PX)),
   );
 }
 
@@ -117,7 +115,7 @@ function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyn
   const outsideReplicas = layout.replicas.filter((replica) => !enclosedReplicas.includes(replica));
   const nearest = (point: Point, replicas: readonly Point[]) =>
     Math.min(...replicas.map((replica) => distance(point, replica)));
-  const centres = pointsAlong(closePolygon(area), SAMPLE_SPACING_PX)
+  const centres = pointsAlong(closePolygon(area), STEP_PX)
     .flatMap(({ x, y }) =>
       LABEL_OFFSETS.map((offset) => ({
         x,

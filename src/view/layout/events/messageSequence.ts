@@ -83,14 +83,14 @@ function toSequence(
 /** The messages that prompted and announced the first appointment or, failing that, the first in-sync change. */
 function extractDecision(
   events: Chronicle["events"],
-  deliveredMessages: readonly ChronicleMessage[],
+  delivered: readonly ChronicleMessage[],
 ): MessageSequence | undefined {
   const facts = events.flatMap((event) => event.facts.map((reported) => ({ id: event.id, reported })));
   const decision =
     facts.find(({ reported }) => reported.fact.kind === "leaderAppointed") ??
     facts.find(({ reported }) => reported.fact.kind === "inSyncChanged");
   if (decision === undefined) return undefined;
-  const shownMessages = deliveredMessages.filter(
+  const shownMessages = delivered.filter(
     ({ sentIn, arrivedIn }) => sentIn === decision.id || arrivedIn === decision.id,
   );
   if (shownMessages.length === 0) return undefined;
@@ -114,23 +114,23 @@ export function extractMessageSequence(
   const causeOf = createCauseLookup(chronicle);
   const chainTo = (message: ChronicleMessage | undefined): readonly ChronicleMessage[] =>
     message === undefined ? [] : [...chainTo(causeOf(message)), message];
-  const deliveredMessages = chronicle.messages.filter(({ lost }) => lost === undefined);
-  const votes = deliveredMessages.filter(({ shape }) => ELECTION_MESSAGES.has(shape));
+  const delivered = chronicle.messages.filter(({ lost }) => lost === undefined);
+  const votes = delivered.filter(({ shape }) => ELECTION_MESSAGES.has(shape));
   if (votes.length > 0) return toSequence(votes, votes);
-  const decision = endAt === undefined ? extractDecision(chronicle.events, deliveredMessages) : undefined;
+  const decision = endAt === undefined ? extractDecision(chronicle.events, delivered) : undefined;
   if (decision !== undefined) return decision;
-  const write = deliveredMessages.find(({ shape }) => shape === "write");
+  const write = delivered.find(({ shape }) => shape === "write");
   if (write === undefined) return undefined;
-  const shownMessages = deliveredMessages.filter((message) => {
+  const shownMessages = delivered.filter((message) => {
     const chain = chainTo(message);
     return chain[0] === write && chain.every(({ shape }) => WRITE_MESSAGES.has(shape));
   });
   const acknowledgement = shownMessages.find(({ shape }) => shape === "acknowledgement");
   if (endAt === undefined) return toSequence(shownMessages, chainTo(acknowledgement), acknowledgement?.arrivesAt);
-  const searchRequest = deliveredMessages.find(
+  const searchRequest = delivered.find(
     ({ shape, from, sentAt }) => shape === "search" && isClient(from) && sentAt >= write.sentAt,
   );
-  const answer = deliveredMessages.find((message) => isClient(message.to) && chainTo(message)[0] === searchRequest);
+  const answer = delivered.find((message) => isClient(message.to) && chainTo(message)[0] === searchRequest);
   const sequence = toSequence(
     [...shownMessages, ...chainTo(answer)],
     [...chainTo(acknowledgement), ...chainTo(answer)],

@@ -141,11 +141,7 @@ export function replicaStateAfter(previous: InitialReplicaState, event: Chronicl
   }
 }
 
-function intervalStateOf({
-  alive,
-  paused,
-  standing,
-}: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
+function stateOf({ alive, paused, standing }: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
   const state = alive ? (paused ? "paused" : "up") : "down";
   return { state, term: standing?.term ?? 0, role: standing?.role ?? "follower" };
 }
@@ -165,7 +161,7 @@ export function controllerStatusAfter(
 
 function buildControllerIntervals({ from, to, controller, events }: RunSegment): readonly LifelineInterval[] {
   if (controller === undefined) return [];
-  const closedIntervals: LifelineInterval[] = [];
+  const finished: LifelineInterval[] = [];
   let openInterval: LifelineInterval = {
     who: CONTROLLER,
     from,
@@ -177,10 +173,10 @@ function buildControllerIntervals({ from, to, controller, events }: RunSegment):
   for (const event of events) {
     const state = controllerStatusAfter(openInterval.state, event);
     if (state === openInterval.state) continue;
-    if (event.at > openInterval.from) closedIntervals.push({ ...openInterval, to: event.at });
+    if (event.at > openInterval.from) finished.push({ ...openInterval, to: event.at });
     openInterval = { ...openInterval, from: event.at, state };
   }
-  return [...closedIntervals, openInterval];
+  return [...finished, openInterval];
 }
 
 /** The lines of all replicas and the controller, divided into intervals without changes. */
@@ -196,7 +192,7 @@ export function buildLifelineIntervals(segment: RunSegment): readonly LifelineIn
           who: replicaState.replicaId,
           from: Math.max(from, replicaState.joinsAt ?? from),
           to,
-          ...intervalStateOf(replicaState),
+          ...stateOf(replicaState),
         },
       },
     ]),
@@ -207,7 +203,7 @@ export function buildLifelineIntervals(segment: RunSegment): readonly LifelineIn
     if (line === undefined) return;
     const { stretch } = line;
     line.known = replicaStateAfter(line.known, event);
-    const next = { ...stretch, from: event.at, ...intervalStateOf(line.known) };
+    const next = { ...stretch, from: event.at, ...stateOf(line.known) };
     if (next.state === stretch.state && next.term === stretch.term && next.role === stretch.role) return;
     if (event.at > stretch.from) intervals.push({ ...stretch, to: event.at });
     line.stretch = next;

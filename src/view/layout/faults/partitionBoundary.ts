@@ -77,7 +77,7 @@ export function computePartitionBoundary(
       ? undefined
       : (fallbackBand ?? computeBand(fit) ?? (fit.regionBoxes && computeBand({ ...fit, regionBoxes: undefined })));
   const markedLinks = band === undefined ? severedLinks : severedLinks.filter(isClientLink);
-  const marks = markedLinks.flatMap((link) => createCrossingMark(link, band?.width ?? width, obstacles));
+  const marks = markedLinks.flatMap((link) => crossingMark(link, band?.width ?? width, obstacles));
   return { lines: [], width, ...band, marks };
 }
 
@@ -138,11 +138,7 @@ function doSegmentsCross(segments: readonly Segment[], otherSegments: readonly S
 }
 
 /** Returns a short mark perpendicular to the link, or nothing if it would touch another element. */
-function createCrossingMark(
-  { path }: DrawnLink,
-  width: number,
-  { discs, boxes }: Obstacles,
-): readonly (readonly Point[])[] {
+function crossingMark({ path }: DrawnLink, width: number, { discs, boxes }: Obstacles): readonly (readonly Point[])[] {
   const halfWidth = (width + PARTITION_EDGE_WIDTH) / 2;
   const marks = MARK_LENGTHS.flatMap((length) =>
     MARK_POSITIONS.map((fraction): Segment => {

@@ -10,7 +10,7 @@ export interface CorridorPoint extends Point {
 }
 
 /** Enough to even out bends that are as long as the stage. */
-const SMOOTHING_ITERATIONS = 2_000;
+const PASSES = 2_000;
 /** The largest stable step: the fourth difference amplifies a zigzag 16 times. */
 const RELAXATION_STEP = 1 / 16;
 
@@ -31,7 +31,7 @@ export function smoothCurve(corridor: readonly CorridorPoint[]): readonly Point[
     after: nodes[index + 1] ?? node,
   }));
   const innerNodes = chain.slice(1, -1);
-  for (let round = 0; round < SMOOTHING_ITERATIONS; round += 1) {
+  for (let round = 0; round < PASSES; round += 1) {
     const momentum = round / (round + 3);
     for (const { node, before, after } of innerNodes) {
       node.bendX = before.x - 2 * node.x + after.x;

@@ -15,7 +15,7 @@ import { countLinksUnder, findBestFreeBox, isBoxFree, type Obstacles } from "../
 import type { StageSize, StageSizes } from "../stage/stageSizes.ts";
 
 /** Distance between the places that are tried along a line, and from the line to the places beside it. */
-const CANDIDATE_SPACING_PX = 16;
+const STEP_PX = 16;
 const Y_OFFSET = 26;
 const X_GAP = 22;
 const EDGE_MARGIN_PX = 4;
@@ -29,7 +29,7 @@ export function placeTag(
   const { width, height } = obstacles.size;
   const sides = [0, width].map((x) => [0, height].map((y) => ({ x, y })));
   const linePoints = (lines.length === 0 ? sides : lines)
-    .flatMap((line) => pointsAlong(line, CANDIDATE_SPACING_PX))
+    .flatMap((line) => pointsAlong(line, STEP_PX))
     .sort((a, b) => a.x - b.x);
   for (const size of sizes) {
     const offsetX = size.width / 2 + X_GAP;
@@ -72,10 +72,10 @@ const GLYPH_GAP = 20;
 /** Places on both sides of `lines`, starting from their upper ends. */
 function listCandidatesBeside(lines: readonly (readonly Point[])[], size: StageSize): readonly Box[] {
   const candidates = lines.flatMap((line) => {
-    const segments = segmentsOf(pointsAlong(line, CANDIDATE_SPACING_PX / 2));
+    const segments = segmentsOf(pointsAlong(line, STEP_PX / 2));
     return segments.map((segment, index) => ({
       ...segment,
-      rank: CANDIDATE_SPACING_PX * Math.min(index, segments.length - index) + segment.a.y,
+      rank: STEP_PX * Math.min(index, segments.length - index) + segment.a.y,
     }));
   });
   return candidates

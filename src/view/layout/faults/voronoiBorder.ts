@@ -61,27 +61,24 @@ function edgesBetween(delaunay: Delaunay<unknown>, sites: readonly VoronoiSite[]
   const { circumcenters } = delaunay.voronoi();
   const sideAt = (edge: number) => sites[delaunay.triangles[edge] ?? -1]?.side ?? OUTSIDE_SIDE;
   // A corner of a cell is the circumcentre of a triangle, and two triangles with a common side have an edge between theirs.
-  const neighboursByCorner = new Map<number, Set<number>>();
+  const adjacency = new Map<number, Set<number>>();
   for (const [edge, oppositeEdge] of delaunay.halfedges.entries()) {
     if (sideAt(edge) === sideAt(oppositeEdge) || sideAt(edge) === OUTSIDE_SIDE || sideAt(oppositeEdge) === OUTSIDE_SIDE)
       continue;
     const corner = Math.floor(edge / 3);
-    neighboursByCorner.set(
-      corner,
-      (neighboursByCorner.get(corner) ?? new Set<number>()).add(Math.floor(oppositeEdge / 3)),
-    );
+    adjacency.set(corner, (adjacency.get(corner) ?? new Set<number>()).add(Math.floor(oppositeEdge / 3)));
   }
-  const endCorners = new Set([...neighboursByCorner].flatMap(([corner, { size }]) => (size === 2 ? [] : [corner])));
+  const endCorners = new Set([...adjacency].flatMap(([corner, { size }]) => (size === 2 ? [] : [corner])));
   const lines: Point[][] = [];
   // After the lines from all ends only closed lines are left, around a side that another one surrounds.
-  for (const start of [...endCorners, ...neighboursByCorner.keys()]) {
-    for (const first of neighboursByCorner.get(start) ?? []) {
+  for (const start of [...endCorners, ...adjacency.keys()]) {
+    for (const first of adjacency.get(start) ?? []) {
       const corners = [start];
       for (let [from, to]: (number | undefined)[] = [start, first]; from !== undefined && to !== undefined; ) {
-        neighboursByCorner.get(from)?.delete(to);
-        neighboursByCorner.get(to)?.delete(from);
+        adjacency.get(from)?.delete(to);
+        adjacency.get(to)?.delete(from);
         corners.push(to);
-        [from, to] = endCorners.has(to) ? [] : [to, ...(neighboursByCorner.get(to) ?? [])];
+        [from, to] = endCorners.has(to) ? [] : [to, ...(adjacency.get(to) ?? [])];
       }
       lines.push(
         corners.map((corner) => ({ x: circumcenters[2 * corner] ?? 0, y: circumcenters[2 * corner + 1] ?? 0 })),

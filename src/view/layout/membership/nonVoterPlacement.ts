@@ -59,12 +59,7 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
 }
 
 /** The centres at which a glyph of this radius is free and outside the ring, the best first. */
-function listCandidateCentres(
-  { near }: NonVoter,
-  outerRadius: number,
-  fit: StageFit,
-  avoidsClients: boolean,
-): readonly Point[] {
+function listCentres({ near }: NonVoter, outerRadius: number, fit: StageFit, avoidsClients: boolean): readonly Point[] {
   const { field, sizes, stands, links, cards, shops } = fit;
   const ring = stands.filter(({ own }) => own === undefined);
   const hull = convexHull([...ring, ...fit.controllerLinks.map(({ a }) => a)]);
@@ -105,7 +100,7 @@ function listCandidateCentres(
 /** Adds one non-voter to the layout. Returns undefined if it does not fit. */
 function placeNonVoter(fit: StageFit, nonVoter: NonVoter, avoidsClients: boolean): StageFit | undefined {
   for (const ownSizes of sizesFor(nonVoter, fit.sizes)) {
-    for (const { x, y } of listCandidateCentres(nonVoter, ownSizes.reach, fit, avoidsClients && !nonVoter.isSpent)) {
+    for (const { x, y } of listCentres(nonVoter, ownSizes.reach, fit, avoidsClients && !nonVoter.isSpent)) {
       const position: ReplicaPosition = {
         replicaId: nonVoter.replicaId,
         x: Math.round(x),

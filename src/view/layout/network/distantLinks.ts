@@ -28,19 +28,17 @@ export function withDistantLinks(
       endReplicas[0] === endReplicas[1] ? [] : far.filter(({ replicaId }) => endReplicas.includes(replicaId));
     if (distantEnds.length === 0) continue;
     const extraLatency = distantEnds.reduce((sum, { distance }) => after(sum, distance), ZERO);
-    const existingOverride = overridesByLink.get(link);
+    const existing = overridesByLink.get(link);
     const needsLabel = distantEnds.some(
       ({ replicaId }) => labelledAddresses.filter((id) => id === replicaId).length < MAX_LABELS_PER_REPLICA,
     );
     const box =
-      needsLabel && existingOverride?.tellsGap !== true && !isClient(link.from)
-        ? placeLinkLabel(link.path, taken)
-        : undefined;
+      needsLabel && existing?.tellsGap !== true && !isClient(link.from) ? placeLinkLabel(link.path, taken) : undefined;
     if (box !== undefined) labelledAddresses.push(...distantEnds.map(({ replicaId }) => replicaId));
     taken = withBoxes(taken, [box]);
-    const showsLatency = box !== undefined || existingOverride?.tellsGap === true;
+    const showsLatency = box !== undefined || existing?.tellsGap === true;
     overridesByLink.set(link, {
-      ...existingOverride,
+      ...existing,
       extra: extraLatency,
       tellsFar: showsLatency,
       ...(box && { labelAt: centreOf(box), hasRateRoom: false }),

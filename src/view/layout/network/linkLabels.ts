@@ -42,12 +42,8 @@ export function labelBox(centre: Point): Box {
   return boxCentredAt(centre, LABEL_SIZE);
 }
 
-/** Returns the free label box nearest the link, if any. At equal distance, prefers a box clear of those in `siblingLabels`. */
-export function placeLinkLabel(
-  path: LinkPath,
-  obstacles: Obstacles,
-  siblingLabels: readonly Box[] = [],
-): Box | undefined {
+/** Returns the free label box nearest the link, if any. At equal distance, prefers a box clear of those in `siblings`. */
+export function placeLinkLabel(path: LinkPath, obstacles: Obstacles, siblings: readonly Box[] = []): Box | undefined {
   const { x, y } = direction(path.a, path.b);
   const baseOffset = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
   // As a last resort, put the label on the link itself.
@@ -56,7 +52,7 @@ export function placeLinkLabel(
       [1, -1].map((side) => labelBox(movePoint(pointOnPath(path, fraction), { x: -y, y: x }, side * offset))),
     );
     const clearCandidates = candidates.filter((candidate) =>
-      siblingLabels.every((otherBox) => overlapArea(candidate, otherBox) === 0),
+      siblings.every((otherBox) => overlapArea(candidate, otherBox) === 0),
     );
     const box =
       findBestFreeBox(clearCandidates, obstacles) ??
@@ -71,9 +67,9 @@ export function withLabels(links: readonly DrawnLink[], { distant, taken }: Dist
   /** Labels placed so far, by sender. A replica's links are often slow together, so their labels must not overlap. */
   const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
-    const siblingLabels = labels.get(link.from) ?? [];
-    const box = placeLinkLabel(link.path, taken, siblingLabels);
-    if (box !== undefined) labels.set(link.from, [...siblingLabels, box]);
+    const siblings = labels.get(link.from) ?? [];
+    const box = placeLinkLabel(link.path, taken, siblings);
+    if (box !== undefined) labels.set(link.from, [...siblings, box]);
     const labelCentre = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
     const hasRoomForRate =
       box !== undefined && countLinksUnder(boxCentredAt(labelCentre, RATE_LABEL_SIZE), taken) === 0;

@@ -87,7 +87,7 @@ export function layoutQuorumArc(
           to: pointAtAngle(start + span),
           label,
         };
-        return { ...arc, cost: placementCost(layout, points, label, labelWidth) };
+        return { ...arc, cost: arcCost(layout, points, label, labelWidth) };
       }),
     );
     const { cost, ...bestArc } = arcs.reduce((cheapest, next) => (next.cost < cheapest.cost ? next : cheapest));
@@ -105,7 +105,7 @@ function labelCentre(end: Point, width: number, nextPoint: Point): Point {
   return { x: end.x + (right / length) * (width / 2 + 8), y: end.y + (dy / length) * 18 };
 }
 
-function placementCost(
+function arcCost(
   { taken, replicas, regions, sizes }: StageLayout,
   points: readonly Point[],
   label: Point,

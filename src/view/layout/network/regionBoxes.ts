@@ -9,7 +9,7 @@ import type { StageSize } from "../stage/stageSizes.ts";
 /** A title is a touch target. A name that needs more than `maxWidth` is truncated. */
 const TITLE_METRICS = { height: 24, letterWidth: 7.5, padding: 26, maxWidth: 190 };
 /** The least distance from a box to its content, and to anything outside it. */
-const BOX_MARGIN_PX = 3;
+const MARGIN_PX = 3;
 /** Wider paddings, for where there is space. */
 const EXTRA_PADDINGS = [10, 6, 3];
 /** The spacing of the places that a title tries when none along its box is free. */
@@ -55,16 +55,16 @@ function computeRegionBoxes(
 ): RegionBox[] {
   const controller = fit.controller ? [fit.controller] : [];
   const contents = measureContents(regions, mayOverlap ? { ...fit, cards: [], shops: [] } : fit);
-  const areas = [...contents.map((box) => inflateBox(box, BOX_MARGIN_PX)), ...controller];
+  const areas = [...contents.map((box) => inflateBox(box, MARGIN_PX)), ...controller];
   const isClear = (box: Box, ownIndex: number): boolean =>
     encloses({ x: 0, y: 0, ...size }, box) &&
-    areas.every((area, index) => index === ownIndex || gapBetween(area, box) >= BOX_MARGIN_PX);
+    areas.every((area, index) => index === ownIndex || gapBetween(area, box) >= MARGIN_PX);
   let obstacles: Obstacles = {
     size,
     discs: fit.stands.map((position) => replicaDisc(position, fit.sizes)),
     boxes: [
       ...fit.cards,
-      ...fit.shops.flatMap(clientBoxes).map((box) => inflateBox(box, 2 * BOX_MARGIN_PX)),
+      ...fit.shops.flatMap(clientBoxes).map((box) => inflateBox(box, 2 * MARGIN_PX)),
       ...controller,
     ],
     walls: [],
@@ -73,7 +73,7 @@ function computeRegionBoxes(
   const titledRegions = regions.flatMap((region, index) => {
     const content = contents[index];
     if (content === undefined) return [];
-    const frame = (title: Box): Box => inflateBox(enclose([content, title]), BOX_MARGIN_PX);
+    const frame = (title: Box): Box => inflateBox(enclose([content, title]), MARGIN_PX);
     const candidates = listTitleCandidates(region.name, content, [0, 14, 27, 33]).filter(
       (title) => mayOverlap || isClear(frame(title), index),
     );
@@ -99,7 +99,7 @@ export function createRegionFramer(size: StageSize, regions: readonly Region[]):
       const grownContent = ownContent ? enclose([ownContent, box]) : box;
       const otherContents = ownContent ? contents : contents.slice(0, regions.length);
       return otherContents.every(
-        (otherBox) => otherBox === ownContent || gapBetween(otherBox, grownContent) >= 3 * BOX_MARGIN_PX,
+        (otherBox) => otherBox === ownContent || gapBetween(otherBox, grownContent) >= 3 * MARGIN_PX,
       );
     },
     finish: (fit) => {
@@ -152,10 +152,8 @@ export function placeRegions(regions: readonly Region[], fit: StageFit, obstacle
       otherRegions.map(({ label }) => label),
     );
     const label =
-      findBestFreeBox(
-        listTitleCandidates(region.name, inflateBox(region.box, -BOX_MARGIN_PX), [0]),
-        obstaclesWithTitles,
-      ) ?? findFallbackTitleBox(region, otherRegions, obstaclesWithTitles);
+      findBestFreeBox(listTitleCandidates(region.name, inflateBox(region.box, -MARGIN_PX), [0]), obstaclesWithTitles) ??
+      findFallbackTitleBox(region, otherRegions, obstaclesWithTitles);
     if (label !== undefined) regionBoxes[index] = { ...region, label, box: enclose([region.box, label]) };
   }
   return regionBoxes;

@@ -100,7 +100,7 @@ function layOutRegionsAtScale(
   for (let round = 0; round < MAX_ITERATIONS; round += 1) {
     const centres = triangulate(sides);
     if (centres === undefined) return undefined;
-    const rows = regions.map(({ replicas }, index) => layOutRegionRow(sizes, replicas.length, centres, index));
+    const rows = regions.map(({ replicas }, index) => layOutRow(sizes, replicas.length, centres, index));
     shape = rows;
     const drawnLengths = gaps.map(({ between: [first, second] }) =>
       meanDistance(rows[first] ?? [], rows[second] ?? []),
@@ -139,12 +139,7 @@ function triangulate([base = 0, left, right]: readonly number[]): readonly Point
 }
 
 /** The positions of a region's replicas: a row across the direction of the other regions, mainly of the nearest. */
-function layOutRegionRow(
-  sizes: StageSizes,
-  count: number,
-  centres: readonly Point[],
-  regionIndex: number,
-): readonly Point[] {
+function layOutRow(sizes: StageSizes, count: number, centres: readonly Point[], regionIndex: number): readonly Point[] {
   const centre = centres[regionIndex] ?? { x: 0, y: 0 };
   const otherCentres = centres.filter((_, index) => index !== regionIndex);
   const attraction = otherCentres.reduce(

@@ -203,15 +203,15 @@ export function withDraggedReplica(size: StageSize, input: StageInput, fit: Stag
   const { held, far = [] } = input;
   if (held === undefined) return fit;
   const { replicaId, at, beyond } = held;
-  const draggedReplica = far.find((candidate) => candidate.replicaId === replicaId) ?? {
+  const dragged = far.find((candidate) => candidate.replicaId === replicaId) ?? {
     replicaId,
     distance: ZERO,
     step: 0,
   };
-  const step = clampBetween(0, draggedReplica.step + Math.sign(beyond), LAST_DISTANCE_STEP + 1);
+  const step = clampBetween(0, dragged.step + Math.sign(beyond), LAST_DISTANCE_STEP + 1);
   const next = fitStretchedRing(size, {
     ...input,
-    far: [...far.filter((candidate) => candidate !== draggedReplica), { ...draggedReplica, step }],
+    far: [...far.filter((candidate) => candidate !== dragged), { ...dragged, step }],
   });
   const { field, sizes } = fit;
   const { reach } = sizes;

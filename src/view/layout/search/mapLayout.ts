@@ -48,14 +48,9 @@ export function fitExtent(
 ): MapTransform {
   const extentWidth = Math.max(extent.right - extent.left, 1e-9);
   const extentHeight = Math.max(extent.bottom - extent.top, 1e-9);
-  const [fittingScaleX, fittingScaleY] = [
-    Math.max(1, width - 2 * margin) / extentWidth,
-    Math.max(1, height - 2 * margin) / extentHeight,
-  ];
-  const maxScale = Math.min(fittingScaleX, fittingScaleY) * MAX_STRETCH;
-  const [scaleX, scaleY] = mayStretch
-    ? [fittingScaleX, fittingScaleY]
-    : [Math.min(fittingScaleX, maxScale), Math.min(fittingScaleY, maxScale)];
+  const [fitX, fitY] = [Math.max(1, width - 2 * margin) / extentWidth, Math.max(1, height - 2 * margin) / extentHeight];
+  const maxScale = Math.min(fitX, fitY) * MAX_STRETCH;
+  const [scaleX, scaleY] = mayStretch ? [fitX, fitY] : [Math.min(fitX, maxScale), Math.min(fitY, maxScale)];
   return {
     scaleX,
     scaleY,

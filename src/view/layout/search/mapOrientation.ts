@@ -73,7 +73,7 @@ function bestFit(
   const [maxScaleX, maxScaleY] = [availableWidth / extentWidth, availableHeight / extentHeight].map((axisScale) =>
     Math.min(axisScale, uniformScale * MAX_STRETCH),
   );
-  let bestOrientation: ScoredOrientation | undefined;
+  let best: ScoredOrientation | undefined;
   for (const size of SIZES) {
     const [scaleX, scaleY] = [(maxScaleX ?? uniformScale) * size, (maxScaleY ?? uniformScale) * size];
     for (const alignX of size === 1 ? [0.5] : ALIGNMENTS) {
@@ -87,12 +87,12 @@ function bestFit(
         // Hiding a tenth of the points under texts is as bad as a map of half the size.
         const score =
           scaleX * scaleY * extentWidth * extentHeight * Math.max(0.01, 1 - (5 * hiddenCount) / points.length);
-        if (bestOrientation === undefined || score > bestOrientation.worth)
-          bestOrientation = { turn: rotation, fit: { scaleX, scaleY, shiftX, shiftY }, worth: score };
+        if (best === undefined || score > best.worth)
+          best = { turn: rotation, fit: { scaleX, scaleY, shiftX, shiftY }, worth: score };
       }
     }
   }
-  return bestOrientation ?? { turn: rotation, fit: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, worth: 0 };
+  return best ?? { turn: rotation, fit: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, worth: 0 };
 }
 
 /**

@@ -229,7 +229,7 @@ export function placeCard(
     sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
   const isOutwards = (candidate: Box): boolean =>
     Math.sign(candidate.x - owner.x) === outwardDirection(owner, arrangement);
-  const outwardCandidates = candidates.filter(
+  const outwardBoxes = candidates.filter(
     (candidate) => prefersBeside && candidate.side === "beside" && isOutwards(candidate),
   );
   // Between the bottom pair of five replicas, a card would hide their link and could belong to either.
@@ -250,7 +250,7 @@ export function placeCard(
         ? owner.y > centreOf(arrangement.field).y
         : isTopmost;
   const mustStayOutsideRing = sizes.copy && sizes.clientLabel && !owner.own && arrangement.regions.length === 0;
-  const allowedCandidates = [...outwardCandidates, ...candidates].filter(
+  const allowedCandidates = [...outwardBoxes, ...candidates].filter(
     (candidate) => !(mustStayOutsideRing && isInside(candidate)),
   );
   const first = (isOnLinks: boolean) =>

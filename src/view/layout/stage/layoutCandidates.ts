@@ -46,14 +46,14 @@ export function listLayoutCandidates(members: StageMembers): readonly LayoutCand
     // Fewer replicas leave space for cards of the usual width.
     .filter((variant) => !variant.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);
   const plans = forms.flatMap((variant) =>
-    arrangementsFor(members).flatMap(([shape, clientArrangement, penaltyFactor]): readonly LayoutCandidate[] => {
+    arrangementsFor(members).flatMap(([shape, clientArrangement, penalty]): readonly LayoutCandidate[] => {
       const rolePenaltyFactor = hasBacklogSpace(variant) ? 1 : PENALTY_FACTORS.noRole;
       const candidate: LayoutCandidate = {
         form: variant,
         shape,
         seating: clientArrangement,
         spacing: "airy",
-        worth: variant.worth * penaltyFactor * rolePenaltyFactor,
+        worth: variant.worth * penalty * rolePenaltyFactor,
       };
       if (shape === "map")
         return [candidate, { ...candidate, spacing: "cramped", worth: candidate.worth * PENALTY_FACTORS.cramped }];
@@ -74,15 +74,13 @@ function arrangementsFor(members: StageMembers): readonly (readonly [StageShape,
       ["ring", "none", PENALTY_FACTORS.noClients],
     ];
   const canDrawAsMap = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
-  const penaltyFactor = canDrawAsMap ? PENALTY_FACTORS.noMap : 1;
+  const penalty = canDrawAsMap ? PENALTY_FACTORS.noMap : 1;
   return [
     ...(canDrawAsMap ? ([["map", "between", 1]] as const) : []),
-    ...(ring.length === 2 && !members.controller
-      ? ([["row", "between", penaltyFactor * PENALTY_FACTORS.row]] as const)
-      : []),
-    ["ring", "beside", penaltyFactor],
-    ["ring", "between", penaltyFactor * PENALTY_FACTORS.between],
-    ["ring", "columns", penaltyFactor * PENALTY_FACTORS.columns],
-    ["ring", "none", penaltyFactor * (members.forms ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
+    ...(ring.length === 2 && !members.controller ? ([["row", "between", penalty * PENALTY_FACTORS.row]] as const) : []),
+    ["ring", "beside", penalty],
+    ["ring", "between", penalty * PENALTY_FACTORS.between],
+    ["ring", "columns", penalty * PENALTY_FACTORS.columns],
+    ["ring", "none", penalty * (members.forms ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
   ];
 }

@@ -115,7 +115,7 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
       ...suggestSkipping(context, silence, "Can another replica take over?"),
     };
   }
-  const unansweredReplicas = facts.replicas.filter(
+  const unanswered = facts.replicas.filter(
     (replica) =>
       blockers.includes(replica.replicaId) &&
       !replica.isEmpty &&
@@ -123,10 +123,8 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
       !isInContact(context, replica),
   );
   const isAboutToAppoint = successors.length > 0 && !isUnclean && appointee.term >= controller.assignment.term;
-  if (unansweredReplicas.length > 0 && !isAboutToAppoint)
-    return needsRepair(
-      `The controller hears ${nameOrCount(listReplicaIds(unansweredReplicas))}, but its replies are dropped.`,
-    );
+  if (unanswered.length > 0 && !isAboutToAppoint)
+    return needsRepair(`The controller hears ${nameOrCount(listReplicaIds(unanswered))}, but its replies are dropped.`);
   if (successors.includes(appointee) && appointee.term < controller.assignment.term)
     return {
       reason: `The controller has appointed ${nameOf(replicaId)}, which does not know that yet.`,

@@ -38,12 +38,9 @@ function describeOperation(operation: WriteOperation, context: NarrationContext)
   return `${operation.kind} of ${formatItem(operation.id, context, getWrittenName(operation))}`;
 }
 
-type ReplicaEventOfKind<Kind extends ReplicaEvent["kind"]> = Extract<ReplicaEvent, { readonly kind: Kind }>;
+type EventOf<Kind extends ReplicaEvent["kind"]> = Extract<ReplicaEvent, { readonly kind: Kind }>;
 
-function describeRefusal(
-  actorName: string,
-  { candidate, term, reason, preVote }: ReplicaEventOfKind<"voteRefused">,
-): string {
+function describeRefusal(actorName: string, { candidate, term, reason, preVote }: EventOf<"voteRefused">): string {
   const asker = shownName(candidate);
   const reasonText = {
     logBehind: `${asker}'s log is behind`,
@@ -55,10 +52,7 @@ function describeRefusal(
   return `${actorName} rejected ${asker}'s ${preVote ? "pre-vote" : "vote"} request: ${reasonText[reason]}`;
 }
 
-function describeStepDown(
-  actorName: string,
-  { term, newTerm, reason, was }: ReplicaEventOfKind<"steppedDown">,
-): string {
+function describeStepDown(actorName: string, { term, newTerm, reason, was }: EventOf<"steppedDown">): string {
   const actionText =
     was === "leader"
       ? `${actorName}, leader of term ${term}, steps down`
@@ -73,18 +67,14 @@ function describeStepDown(
   return `${actionText}: ${reasonText[reason]}`;
 }
 
-function describeNewLeader(
-  actorName: string,
-  { term, votes }: ReplicaEventOfKind<"becameLeader">,
-  hasController = false,
-): string {
+function describeNewLeader(actorName: string, { term, votes }: EventOf<"becameLeader">, hasController = false): string {
   if (hasController) return `${actorName} becomes leader in term ${term}`;
   return votes.length === 0
     ? `${actorName} becomes leader in term ${term} without an election`
     : `${actorName} is elected leader in term ${term} with ${plural(votes.length, "vote")}`;
 }
 
-function describeAwaited(actorName: string, { replicas, dropped }: ReplicaEventOfKind<"waitsFor">): string {
+function describeAwaited(actorName: string, { replicas, dropped }: EventOf<"waitsFor">): string {
   if (dropped !== undefined)
     return `${actorName} stops waiting for ${formatNames(dropped)} without the controller's consent`;
   const followers = replicas.filter((id) => shownName(id) !== actorName);
@@ -104,7 +94,7 @@ function describeUndoneCount(undone: number): string {
     : `${plural(undone, "applied entry", "applied entries")} undone`;
 }
 
-function describeRollback(actorName: string, { from, to, undone }: ReplicaEventOfKind<"rolledBack">): string {
+function describeRollback(actorName: string, { from, to, undone }: EventOf<"rolledBack">): string {
   if (from === to) return `${actorName} rolled back entry ${from}${undone > 0 ? ", which it had applied" : ""}`;
   return `${actorName} rolled back entries ${from} to ${to}: ${describeUndoneCount(undone)}`;
 }

@@ -76,17 +76,11 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
   const question =
     replica.role === "leader" ? "What does a search there find?" : `What does a search on ${replicaName} find?`;
   // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
-  const areClientEventsDropped =
-    context.facts.feedOmitted > 0 && context.past.events.every(({ source }) => source !== "client");
+  const isFeedTrimmed = context.facts.feedOmitted > 0 && context.past.events.every(({ source }) => source !== "client");
   const canMissWrite = findUnreachableReplicas(context.health, replica).some((candidate) =>
     isReachableByClient(context.health, candidate),
   );
-  if (
-    missedWrite === undefined &&
-    canMissWrite &&
-    !areClientEventsDropped &&
-    context.run.workload.writesPerSecond > 0
-  ) {
+  if (missedWrite === undefined && canMissWrite && !isFeedTrimmed && context.run.workload.writesPerSecond > 0) {
     return suggestWaitingForWrite(context, question, WAIT_FOR_WRITE_NOTE);
   }
   const isItemQueried = missedWrite === undefined || context.facts.query.itemId === missedWrite.id;

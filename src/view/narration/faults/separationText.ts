@@ -4,12 +4,11 @@ import { type ClusterHealth, findReachableReplicas, hasElectionQuorum } from "..
 
 /** True if no message passes between `group` and the other live voters, in either direction. */
 function isIsolated({ alive, facts }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
-  const isDisconnected = (source: ReplicaSummary, target: ReplicaSummary): boolean =>
+  const isBlocked = (source: ReplicaSummary, target: ReplicaSummary): boolean =>
     facts.cuts.some(({ from, to }) => from === source.replicaId && to === target.replicaId);
   return alive.every(
     (outsider) =>
-      group.includes(outsider) ||
-      group.every((member) => isDisconnected(member, outsider) && isDisconnected(outsider, member)),
+      group.includes(outsider) || group.every((member) => isBlocked(member, outsider) && isBlocked(outsider, member)),
   );
 }
 

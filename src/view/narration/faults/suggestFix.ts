@@ -60,7 +60,7 @@ function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] 
           conditions: { ...replica.conditions, [fault]: false },
         }),
       );
-  const restartRemedies = dead.map((replica) =>
+  const restarts = dead.map((replica) =>
     createRemedy(createRestartButton(replica.replicaId), replica, {
       alive: true,
       role: replica.role === "peer" ? "peer" : "follower",
@@ -74,7 +74,7 @@ function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] 
   return [
     ...repairs.map(({ step, ...change }) => ({ step, after: reconnect(facts, change) })),
     ...healRemedies,
-    ...restartRemedies,
+    ...restarts,
     ...remediesForFault("paused", createResumeButton),
     ...remediesForFault("refusesWrites", createAcceptWritesButton),
   ];

@@ -6,12 +6,10 @@ import { formatCount, formatList } from "../../store/format.ts";
  */
 export function describeOmittedEntries(indices: readonly number[]): string {
   const spans = indices.flatMap((index, position) => {
-    const previousIndex = indices[position - 1] ?? index - 1;
-    if (index === previousIndex + 1) return [];
+    const previous = indices[position - 1] ?? index - 1;
+    if (index === previous + 1) return [];
     return [
-      index === previousIndex + 2
-        ? formatCount(index - 1)
-        : `${formatCount(previousIndex + 1)} to ${formatCount(index - 1)}`,
+      index === previous + 2 ? formatCount(index - 1) : `${formatCount(previous + 1)} to ${formatCount(index - 1)}`,
     ];
   });
   if (spans.length === 0) return "";

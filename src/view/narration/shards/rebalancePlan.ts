@@ -138,8 +138,8 @@ export function planRebalance(
   const { replicaCount } = config.cluster;
   if (isJoining ? idsAfter.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine))
     return undefined;
-  const placementState = getPlacementState(sharded, isJoining ? machine : undefined);
-  const { table, leads } = placementState;
+  const state = getPlacementState(sharded, isJoining ? machine : undefined);
+  const { table, leads } = state;
   const { moves: currentMoves, cuts, groups, rebuilds } = sharded;
   const missing = sharded.missing.map(({ givenUpAt: _, ...replica }) => replica);
   const machineKeys = sharded.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
@@ -161,16 +161,15 @@ export function planRebalance(
   if (cachedPlan?.key === key) return cachedPlan.plan;
   const running = sharded.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
   const settings = isJoining ? withMachine(sharded.config, machine, running) : sharded.config;
-  const placementConfig = { ...settings, seed: config.seed, copies: replicaCount };
-  const machines = placementState.machines.map((candidate) => ({
+  const options = { ...settings, seed: config.seed, copies: replicaCount };
+  const machines = state.machines.map((candidate) => ({
     ...candidate,
     isLeaving: candidate.isLeaving || (!isJoining && candidate.id === machine),
   }));
-  const targetTable = computeTargetPlacement(placementConfig, { ...placementState, machines });
-  const replacements = diffPlacements(
-    table,
-    placeMissingReplicas(placementConfig, { ...placementState, machines }),
-  ).filter(({ to }) => to === machine);
+  const targetTable = computeTargetPlacement(options, { ...state, machines });
+  const replacements = diffPlacements(table, placeMissingReplicas(options, { ...state, machines })).filter(
+    ({ to }) => to === machine,
+  );
   const moves = table.flatMap((placement, shard) =>
     placement.flatMap((from, slot): readonly ReplicaMove[] => {
       if (from === undefined) return [];
@@ -183,8 +182,8 @@ export function planRebalance(
     }),
   );
   const movesByStrategy = {
-    ...estimateMovesByStrategy(placementConfig, table, idsBefore, idsAfter),
-    [placementConfig.placement]: moves.length,
+    ...estimateMovesByStrategy(options, table, idsBefore, idsAfter),
+    [options.placement]: moves.length,
   };
   const plan = {
     machine,

@@ -129,7 +129,7 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
   const names = formatList(stuck.map(({ shard }) => shardName(shard)));
   const writableCount = sharded.shards.length - stuck.length;
   const unavailableText = describeUnavailableMachines(context);
-  const areAllElecting = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
+  const isElecting = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
   const baseStory = {
     sentence: pickFittingHeadline(
       writableCount === 0
@@ -151,7 +151,7 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
       step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
       ...refusal,
     };
-  if (areAllElecting && first?.facts.metadata)
+  if (isElecting && first?.facts.metadata)
     return {
       ...baseStory,
       question: "When do writes resume?",
@@ -160,7 +160,7 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
     };
   const withController = suggestControllerRecovery(context);
   if (withController !== undefined) return { ...baseStory, ...withController };
-  if (areAllElecting) {
+  if (isElecting) {
     const [obstacleText] = stuck.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
     if (obstacleText !== undefined)
       return {

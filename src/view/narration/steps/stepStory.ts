@@ -68,15 +68,9 @@ function narrateTraffic(context: StepContext): Sentences {
         : timer === "release" && `${who} has finished a piece of work or a disk sync.`;
     const [
       first = stored || `${who} ${findFact(step, "writeUnknown") ? "stops waiting for a write" : "updates its state"}.`,
-      ...otherSentences
+      ...rest
     ] = sendingTexts;
-    return [
-      first,
-      ...otherSentences,
-      ...details,
-      cause,
-      isRetry && `${who} is still trying to complete an earlier request.`,
-    ];
+    return [first, ...rest, ...details, cause, isRetry && `${who} is still trying to complete an earlier request.`];
   }
   const message = `${nameMessage(received)} from ${sender}`;
   if (queued !== undefined) return [`${who} is ${queued}, and queues ${message}.`];
@@ -101,10 +95,8 @@ function isLoss({ fact }: ClusterEvent): boolean {
   return fact.kind === "writeLost" || fact.kind === "verdictBroken";
 }
 
-function narrateFaults([first = "", ...otherSentences]: readonly string[]): Sentences {
-  return first.length <= MAX_HEADLINE_CHARS
-    ? [first, ...otherSentences]
-    : ["The cluster changes.", first, ...otherSentences];
+function narrateFaults([first = "", ...rest]: readonly string[]): Sentences {
+  return first.length <= MAX_HEADLINE_CHARS ? [first, ...rest] : ["The cluster changes.", first, ...rest];
 }
 
 function narrateStep(step: ClusterStep, config: ClusterConfig, narration: NarrationContext): Sentences {
@@ -123,19 +115,17 @@ function narrateStep(step: ClusterStep, config: ClusterConfig, narration: Narrat
   const [headline, ...reasons] = specific ?? narrateTraffic(context);
   const isCaptioned = ({ fact: { kind } }: ClusterEvent): boolean =>
     kind === "becameLeader" ? election !== undefined : specific !== undefined && CAPTIONED_EVENT_KINDS.includes(kind);
-  const remainingEvents = facts.filter(
+  const otherEvents = facts.filter(
     (event) => !isCaptioned(event) && !isLoss(event) && event.fact.kind !== "connectionRefused",
   );
   const losses = describe(facts.filter(isLoss));
   const delay = held.length > 0 && "What it has to send waits for its processor or disk.";
   const [headlineText, ...details] = describe(
-    remainingEvents.toSorted(
-      (a, b) => Number(getEventImportance(b) === "turn") - Number(getEventImportance(a) === "turn"),
-    ),
+    otherEvents.toSorted((a, b) => Number(getEventImportance(b) === "turn") - Number(getEventImportance(a) === "turn")),
   );
   const leadsWithEvent =
     headlineText !== undefined &&
-    (specific === undefined || remainingEvents.some((event) => getEventImportance(event) === "turn"));
+    (specific === undefined || otherEvents.some((event) => getEventImportance(event) === "turn"));
   if (!leadsWithEvent) return [headline, ...losses, ...reasons, delay, headlineText];
   const hasTraffic = received !== undefined || step.sent.length > 0;
   return headlineText.length <= MAX_HEADLINE_CHARS

@@ -61,8 +61,7 @@ export function describeReceiptReplication(receipt: Receipt, members: readonly R
   const nonHolders = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
   const isRecovered = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
   const parts = [`${isRecovered ? "back " : ""}on ${holders.length} of ${replicas.length} replicas`];
-  const isAbsentEverywhere =
-    outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
+  const isNowhere = outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
   const awaitedIds = listAwaitedReplicas(
     receipt,
     members.filter(({ alive }) => alive),
@@ -78,7 +77,7 @@ export function describeReceiptReplication(receipt: Receipt, members: readonly R
   const areDropped = otherNonHolders.every(({ replicaId }) =>
     holders.some(({ alive, dropped }) => alive && dropped?.includes(replicaId)),
   );
-  if (otherNonHolders.length > 0 && !isAbsentEverywhere)
+  if (otherNonHolders.length > 0 && !isNowhere)
     parts.push(
       `${formatReplicaNames(otherNonHolders)} ${awaitedIds.length > 0 || areDropped ? "not awaited" : "pending"}`,
     );

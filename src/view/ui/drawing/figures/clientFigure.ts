@@ -124,10 +124,10 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   const name = appendHtml(element, "span", "bold", ariaHidden);
   const openRequests = appendHtml(element, "span", "quiet small", ariaHidden);
   const caption = appendHtml(element, "span", "stage-client-words small", ariaHidden);
-  const operationSpan = appendHtml(caption, "span", "faint");
+  const prefix = appendHtml(caption, "span", "faint");
   const outcome = appendHtml(caption, "span", "");
   // Speech input matches the visible words against the accessible name, so they must not run together.
-  for (const part of [name, openRequests, operationSpan]) part.after(" ");
+  for (const part of [name, openRequests, prefix]) part.after(" ");
   const icon = appendSvg(element, "svg", "stage-sign", {
     ...ariaHidden,
     viewBox: "-9 -9 18 18",
@@ -165,25 +165,25 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
   };
 
-  const draw = ({ client, story, isSelected, isFocusStop, realNow, isUnhurried }: ClientView) => {
+  const draw = ({ client, story: summary, isSelected, isFocusStop, realNow, isUnhurried }: ClientView) => {
     if (!isPlaced) return;
     writeAttribute(element, "data-selected", isSelected ? "" : undefined);
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
     if (!isUnhurried && realNow - textUpdatedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= textUpdatedAt) return;
     textUpdatedAt = realNow;
     const count = `${client.open} active`;
-    const request = story.what === "" ? [] : [[story.what, story.words].filter(Boolean).join(": ")];
+    const request = summary.what === "" ? [] : [[summary.what, summary.words].filter(Boolean).join(": ")];
     // The name begins with the visible text.
     const facts = openRequests.hidden ? [...request, count] : [count, ...request];
     writeText(openRequests, count);
     writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
-    writeText(operationSpan, isBrief ? "" : story.what);
-    writeText(outcome, isBrief ? (story.brief ?? "") : story.words);
-    setVisible(caption, isBrief ? story.brief !== undefined : story.what !== "");
-    writeAttribute(element, "data-sign", story.sign);
+    writeText(prefix, isBrief ? "" : summary.what);
+    writeText(outcome, isBrief ? (summary.brief ?? "") : summary.words);
+    setVisible(caption, isBrief ? summary.brief !== undefined : summary.what !== "");
+    writeAttribute(element, "data-sign", summary.sign);
     // A tick only means that a reply arrived, but beside stale results it would read as "correct".
-    setVisible(icon, story.sign !== "none" && !(isPlainDetail && story.sign === "good"));
-    writeAttribute(signPath, "d", STATUS_ICONS[story.sign]);
+    setVisible(icon, summary.sign !== "none" && !(isPlainDetail && summary.sign === "good"));
+    writeAttribute(signPath, "d", STATUS_ICONS[summary.sign]);
   };
 
   return { place: applyLayout, draw, remove: () => element.remove() };

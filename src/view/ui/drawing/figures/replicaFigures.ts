@@ -44,12 +44,10 @@ export class ReplicaFigures {
       this.#layout = layout;
       this.#hasPeers = hasPeers;
       const { replicas, sizes } = layout;
-      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, replicaLayout) =>
-        figure.place(replicaLayout, replicaLayout.own ?? sizes, replicas),
+      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, replica) =>
+        figure.place(replica, replica.own ?? sizes, replicas),
       );
-      this.#peers.placeAll(hasPeers ? replicas : [], (figure, replicaLayout) =>
-        figure.place(replicaLayout, replicaLayout.own ?? sizes),
-      );
+      this.#peers.placeAll(hasPeers ? replicas : [], (figure, replica) => figure.place(replica, replica.own ?? sizes));
     }
     const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, uiStateOf) : uiStateOf;
     if (hasPeers) this.#drawPeers(frame, withIndex);

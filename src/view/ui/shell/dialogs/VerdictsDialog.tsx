@@ -107,7 +107,7 @@ function VerdictList() {
   const verdicts = useView((state) => state.verdicts);
   const doomedCount = useView((state) => state.doomedWrites);
   const stale = useView((state) => state.customers?.stale ?? 0);
-  const rewindToViolation = (verdict: Verdict) => {
+  const rewindTo = (verdict: Verdict) => {
     close();
     void showViolation(services, verdict);
   };
@@ -121,7 +121,7 @@ function VerdictList() {
             verdict={verdict}
             doomed={doomedCount}
             stale={stale}
-            onShow={() => rewindToViolation(verdict)}
+            onShow={() => rewindTo(verdict)}
           />
         ))}
     </ul>

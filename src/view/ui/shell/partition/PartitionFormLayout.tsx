@@ -24,7 +24,7 @@ interface LayoutProps extends PartitionFormProps {
 /** The layout and buttons shared by the partition forms for single and sharded clusters. */
 export function PartitionFormLayout({ groups, outlook, confirmButton, onClose, children }: LayoutProps): ReactNode {
   const services = useServices();
-  const isUnpartitioned = groups.length < 2;
+  const isOneGroup = groups.length < 2;
   const apply = async (): Promise<void> => {
     if (await dispatchCommand(services, { kind: "partition", groups })) onClose();
   };
@@ -33,7 +33,7 @@ export function PartitionFormLayout({ groups, outlook, confirmButton, onClose, c
       <div className="partition-choices">
         {children}
         <div className="rows gap-1" role="status">
-          {isUnpartitioned ? (
+          {isOneGroup ? (
             <FieldError>A partition needs at least two sides.</FieldError>
           ) : (
             outlook.map((sentence) => <p key={sentence}>{sentence}</p>)
@@ -42,12 +42,7 @@ export function PartitionFormLayout({ groups, outlook, confirmButton, onClose, c
       </div>
       <div className="line wrap last fixed">
         <Button onClick={onClose}>Cancel</Button>
-        <Button
-          ref={isUnpartitioned ? null : confirmButton}
-          kind="main"
-          disabled={isUnpartitioned}
-          onClick={() => void apply()}
-        >
+        <Button ref={isOneGroup ? null : confirmButton} kind="main" disabled={isOneGroup} onClick={() => void apply()}>
           Partition the network
         </Button>
       </div>

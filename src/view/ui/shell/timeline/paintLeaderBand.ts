@@ -146,7 +146,7 @@ function paintName(
   box: Box,
 ): boolean {
   const left = Math.max(0, box.left);
-  const availableWidth = box.right - left;
+  const maxWidth = box.right - left;
   const leader = nameLeader(leadership);
   context.font = palette.strong;
   const text = [
@@ -156,10 +156,10 @@ function paintName(
     `${leadership.term}`,
   ].find(
     (candidate) =>
-      textWidth(context, palette, "strong", candidate) + (candidate.length > 4 ? 2 * TEXT_MARGIN : 4) <= availableWidth,
+      textWidth(context, palette, "strong", candidate) + (candidate.length > 4 ? 2 * TEXT_MARGIN : 4) <= maxWidth,
   );
   if (text === undefined) return false;
-  const margin = Math.min(TEXT_MARGIN, (availableWidth - textWidth(context, palette, "strong", text)) / 2);
+  const margin = Math.min(TEXT_MARGIN, (maxWidth - textWidth(context, palette, "strong", text)) / 2);
   context.fillStyle = palette.on[hue] ?? palette.ink;
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
   return text.endsWith(leader);

@@ -6,14 +6,10 @@ import type { RunProgress } from "../../../../model/protocol/session.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 /**
- * Removes and returns the orders in `pendingOrders` (phone number to product) that their clients have capacity for. Discards
+ * Removes and returns the orders in `pending` (phone number to product) that their clients have capacity for. Discards
  * orders for unknown products, and orders from phones that have already ordered in this run.
  */
-export function takeDueOrders(
-  pendingOrders: Map<number, number>,
-  frame: Frame,
-  progress: RunProgress,
-): readonly Command[] {
+export function takeDueOrders(pending: Map<number, number>, frame: Frame, progress: RunProgress): readonly Command[] {
   const { config, clients } = frame;
   const executed = progress.inputs.commands.slice(0, progress.commands);
   const submittedOrders = findPhoneOrders(executed);
@@ -24,12 +20,12 @@ export function takeDueOrders(
     openByClient.set(command.client, (openByClient.get(command.client) ?? 0) + 1);
   }
   const dueCommands: Command[] = [];
-  for (const [number, product] of pendingOrders) {
+  for (const [number, product] of pending) {
     const clientId = clientForPhone(number, config.workload);
     const command = submittedOrders.has(number) ? undefined : createOrderCommand(config, number, product);
     const openCount = openByClient.get(clientId) ?? 0;
     if (command !== undefined && openCount >= config.workload.maxOpen) continue;
-    pendingOrders.delete(number);
+    pending.delete(number);
     if (command === undefined) continue;
     openByClient.set(clientId, openCount + 1);
     dueCommands.push(command);
@@ -40,13 +36,11 @@ export function takeDueOrders(
 /** Submits the batch as a single undo step. A phone whose order is rejected sends it again. */
 export async function submitPhoneOrders(
   { session, store }: AppServices,
-  pendingOrders: Map<number, number>,
+  pending: Map<number, number>,
   frame: Frame,
 ): Promise<void> {
   const progress = await session.ask("progress");
-  const outcomes = await Promise.all(
-    takeDueOrders(pendingOrders, frame, progress).map((order) => session.command(order)),
-  );
+  const outcomes = await Promise.all(takeDueOrders(pending, frame, progress).map((order) => session.command(order)));
   const first = outcomes.find((outcome) => outcome.taken);
   if (first === undefined) return;
   const { inputs: before } = progress;

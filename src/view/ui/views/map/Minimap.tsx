@@ -19,7 +19,7 @@ const ICON_RADIUS = 3;
 const MARGIN_PX = 6;
 
 /** Repaints the minimap on every change until the returned function is called. */
-function startRepainting(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElement): () => void {
+function watchAndPaint(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElement): () => void {
   let map: MapCanvas;
   let paintedKey = "";
   const resize = () => {
@@ -77,10 +77,7 @@ function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: 
 export function Minimap({ scene, replicaId }: MinimapProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { alive, isLarge } = useMinimapState({ scene, replicaId });
-  useEffect(
-    () => startRepainting(scene, replicaId, present(canvas.current, "a small map's canvas")),
-    [scene, replicaId],
-  );
+  useEffect(() => watchAndPaint(scene, replicaId, present(canvas.current, "a small map's canvas")), [scene, replicaId]);
   return (
     <canvas
       className="map-small block box"

@@ -68,16 +68,15 @@ function TimingSection({ config }: { readonly config: RunConfig }) {
 }
 
 function LinkOverridesNote({ config }: { readonly config: RunConfig }) {
-  const overrideLatencies = config.network.overrides.map(({ quality }) => longestLatency(quality.latency));
-  if (overrideLatencies.length === 0) return null;
-  const [minText, maxText] = [Math.min(...overrideLatencies), Math.max(...overrideLatencies)].map((latency) =>
+  const latencies = config.network.overrides.map(({ quality }) => longestLatency(quality.latency));
+  if (latencies.length === 0) return null;
+  const [minText, maxText] = [Math.min(...latencies), Math.max(...latencies)].map((latency) =>
     formatDuration(micros(latency)),
   );
   const range = minText === maxText ? minText : `${minText} to ${maxText}`;
   return (
     <p className="note">
-      Some links differ:{" "}
-      {plural(overrideLatencies.length, "direction has custom settings", "directions have custom settings")},
+      Some links differ: {plural(latencies.length, "direction has custom settings", "directions have custom settings")},
       {`, with a one-way latency of at most ${range}.`} See “Link settings”.
     </p>
   );

@@ -25,18 +25,12 @@ function RecallCurve({ probes, asked, onAsk }: CurveProps) {
     x: left + read * (width - left - right),
     y: top + (1 - recall) * (height - top - bottom),
   }));
-  const pointerHandlers = trackPointer(CURVE, ({ x }) => {
+  const handlers = trackPointer(CURVE, ({ x }) => {
     const [nearest] = points.toSorted((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x));
     if (nearest !== undefined && nearest.count !== asked) onAsk(nearest.count);
   });
   return (
-    <svg
-      className="plot"
-      style={{ fontSize: 11 }}
-      viewBox={`0 0 ${width} ${height}`}
-      aria-hidden="true"
-      {...pointerHandlers}
-    >
+    <svg className="plot" style={{ fontSize: 11 }} viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...handlers}>
       {[0, 0.5, 1].map((fraction) => {
         const y = top + (1 - fraction) * (height - top - bottom);
         return (

@@ -159,13 +159,10 @@ export function ShardRow(row: RowProps) {
   const queriedSlots = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
   const slides = useSlides(copies, machines);
   const columns = copies.map(({ machine }) => columnOf(machines, machine));
-  const activeRebuild = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
-  const progress = activeRebuild && getRebuildProgress(frame, activeRebuild);
+  const rebuild = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
+  const progress = rebuild && getRebuildProgress(frame, rebuild);
   const from = leader && copies[slotOf(leader)]?.machine;
-  const growth =
-    activeRebuild && from && from !== activeRebuild.to
-      ? { from, to: activeRebuild.to, done: progress ?? 0 }
-      : undefined;
+  const growth = rebuild && from && from !== rebuild.to ? { from, to: rebuild.to, done: progress ?? 0 } : undefined;
   return (
     // The whole row reacts to the pointer. For the keyboard there is a button in it.
     <tr
@@ -191,11 +188,11 @@ export function ShardRow(row: RowProps) {
       </th>
       {machines.map((id, column) => {
         const slot = columns.indexOf(column);
-        const replica = activeRebuild?.to === id ? undefined : copies[slot];
+        const replica = rebuild?.to === id ? undefined : copies[slot];
         const problemLabel =
           replica === undefined || replica.membership === "voter" ? trouble?.copies[slot] : "removed";
         const isRebuilt = replica !== undefined && healing?.fresh.includes(replicaId(slot + 1)) === true;
-        const isReserved = activeRebuild?.to === id || (replica === undefined && healing?.kept.includes(id) === true);
+        const isReserved = rebuild?.to === id || (replica === undefined && healing?.kept.includes(id) === true);
         const isLeaving = supposedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
         const incomingMove = moves.find(({ to }) => to === id);
         const completedMove = moved.findLast(({ to }) => to === id);
@@ -223,7 +220,7 @@ export function ShardRow(row: RowProps) {
               />
             ) : null}
             {incomingMove === undefined ? null : <MoveDestination move={incomingMove} isPlanned={isPlanned} />}
-            {isReserved ? <RebuildProgress done={activeRebuild?.to === id ? progress : undefined} /> : null}
+            {isReserved ? <RebuildProgress done={rebuild?.to === id ? progress : undefined} /> : null}
             {isLeft ? <span className="shards-left centre rows cover" /> : null}
             {replica === undefined ? null : (
               <>

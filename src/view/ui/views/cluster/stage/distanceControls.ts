@@ -75,16 +75,15 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
     drag = next;
     redraw();
     const [currentLayout, frame] = [layout(), frames.latest];
-    const draggedReplica = next?.hand && currentLayout?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
-    surface.toggleAttribute("data-pulling", draggedReplica !== undefined);
-    setVisible(label.element, draggedReplica !== undefined);
-    if (next === undefined || draggedReplica === undefined || currentLayout === undefined || frame === undefined)
-      return;
+    const dragged = next?.hand && currentLayout?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
+    surface.toggleAttribute("data-pulling", dragged !== undefined);
+    setVisible(label.element, dragged !== undefined);
+    if (next === undefined || dragged === undefined || currentLayout === undefined || frame === undefined) return;
     // Put the label above the glyph, where a finger does not cover it.
     const offset = currentLayout.sizes.reach + LABEL_OFFSET;
     const point = {
-      x: draggedReplica.x,
-      y: draggedReplica.y - offset > LABEL_OFFSET ? draggedReplica.y - offset : draggedReplica.y + offset,
+      x: dragged.x,
+      y: dragged.y - offset > LABEL_OFFSET ? dragged.y - offset : dragged.y + offset,
     };
     label.say(`${formatLatency(frame, next)} to the nearest replica`, point, currentLayout.size);
   };
