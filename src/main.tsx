@@ -74,21 +74,21 @@ interface Startup {
 /** Opens the requested run, falling back to the default run if it is too slow to load or fails. */
 async function openFirstSession(): Promise<Startup> {
   if (!hasRequestedRun()) return { session: await openSession() };
-  const opening = await retryWithBackoff(importRunOpener, { tries: MAX_LOAD_ATTEMPTS });
-  const first = await Promise.race([opening.resolveInitialRun(location), sleep(INITIAL_RUN_WAIT_MS)]);
+  const opener = await retryWithBackoff(importRunOpener, { tries: MAX_LOAD_ATTEMPTS });
+  const first = await Promise.race([opener.resolveInitialRun(location), sleep(INITIAL_RUN_WAIT_MS)]);
   // An error of this first try is not shown: `openRequestedContent` tries again, and reports its errors on the page.
-  const openOptions = first && { inputs: opening.getInitialRunInputs(first), at: ZERO, plays: false };
+  const openOptions = first && { inputs: opener.getInitialRunInputs(first), at: ZERO, plays: false };
   const session = openOptions && (await openSession(openOptions).catch(() => undefined));
   if (first === undefined || session === undefined) {
     return {
       session: await openSession(),
-      goOn: (services) => opening.openRequestedContent(services, location),
+      goOn: (services) => opener.openRequestedContent(services, location),
     };
   }
   const openUsual = async () => {
     if (await session.open(defaultInputs(), FIRST_RUN_START_TIME)) await session.play();
   };
-  return { session, goOn: (services) => opening.openInitialRun(services, first, openUsual) };
+  return { session, goOn: (services) => opener.openInitialRun(services, first, openUsual) };
 }
 
 async function scheduleAutosave(services: AppServices): Promise<void> {
@@ -111,8 +111,8 @@ async function preloadScripts(): Promise<void> {
   allowWorkerPreloading();
   await retryWithBackoff(async () => {
     await waitForIdle();
-    const loaded = [await preloadLazyModules(), await startSpareWorker()];
-    if (loaded.includes(false)) throw new Error("Some scripts are missing.");
+    const loadResults = [await preloadLazyModules(), await startSpareWorker()];
+    if (loadResults.includes(false)) throw new Error("Some scripts are missing.");
   });
   // The browser's developer tools show this mark, and tests wait for it.
   performance.mark("scripts loaded ahead");
@@ -143,40 +143,40 @@ function waitForPaint(): Promise<void> {
 }
 
 /** Draws just the replicas and links of the default run, then loads the full UI to replace them. */
-async function showDefaultRun(root: HTMLElement, early: EarlyServices): Promise<void> {
-  await waitForFirstState(early.store);
+async function showDefaultRun(root: HTMLElement, core: EarlyServices): Promise<void> {
+  await waitForFirstState(core.store);
   // Without a frame, the run has failed, and only the full UI can say so.
-  const picture = early.frames.latest === undefined ? undefined : showStartupScreen(root, early.frames);
-  if (picture !== undefined) await waitForPaint();
-  const retries = picture === undefined ? { tries: MAX_LOAD_ATTEMPTS } : { onMissing: picture.sayMissing };
+  const screen = core.frames.latest === undefined ? undefined : showStartupScreen(root, core.frames);
+  if (screen !== undefined) await waitForPaint();
+  const retries = screen === undefined ? { tries: MAX_LOAD_ATTEMPTS } : { onMissing: screen.sayMissing };
   const { mountPage, workerServices } = await retryWithBackoff(importPage, retries);
-  const services = { ...early, ...workerServices };
+  const services = { ...core, ...workerServices };
   mountPage(root, services);
-  picture?.end();
+  screen?.end();
   void scheduleAutosave(services);
 }
 
 /** Finishes opening the requested run, and mounts the full UI. */
-async function showRequestedRun(root: HTMLElement, early: EarlyServices, goOn: FinishOpening): Promise<void> {
+async function showRequestedRun(root: HTMLElement, core: EarlyServices, finishOpening: FinishOpening): Promise<void> {
   const { mountPage, workerServices } = await retryWithBackoff(importPage, { tries: MAX_LOAD_ATTEMPTS });
-  const services = { ...early, ...workerServices };
-  const opening = notifyOnError(services, () => goOn(services));
+  const services = { ...core, ...workerServices };
+  const runOpened = notifyOnError(services, () => finishOpening(services));
   // Wait briefly for the requested run. If it takes longer, the UI shows its progress.
-  await Promise.race([opening, sleep(INITIAL_RUN_WAIT_MS)]);
+  await Promise.race([runOpened, sleep(INITIAL_RUN_WAIT_MS)]);
   await waitForFirstState(services.store);
   mountPage(root, services);
-  void opening.then(() => scheduleAutosave(services));
+  void runOpened.then(() => scheduleAutosave(services));
 }
 
 /** Starts the frame loop and mounts the UI once it has something to show. */
-async function show(root: HTMLElement, { session, goOn }: Startup): Promise<void> {
-  const early = { session, frames: new FrameSource(), store: createViewStore() };
+async function mountApp(root: HTMLElement, { session, goOn: finishOpening }: Startup): Promise<void> {
+  const core = { session, frames: new FrameSource(), store: createViewStore() };
   await session.setPlaybackRate(SLOW_RATE);
-  startFrameLoop(early);
-  if (goOn === undefined) await showDefaultRun(root, early);
-  else await showRequestedRun(root, early, goOn);
+  startFrameLoop(core);
+  if (finishOpening === undefined) await showDefaultRun(root, core);
+  else await showRequestedRun(root, core, finishOpening);
   void preloadScripts();
-  void sleep(BACKGROUND_WORK_DELAY_MS).then(() => enableOfflineSupport(early.store));
+  void sleep(BACKGROUND_WORK_DELAY_MS).then(() => enableOfflineSupport(core.store));
 }
 
 async function start(): Promise<void> {
@@ -186,7 +186,7 @@ async function start(): Promise<void> {
   installUiScaling();
   installTranslationGuard(document.body);
   const lecture = new URLSearchParams(location.search).get("lecturer");
-  // A requested run needs the full UI immediately, so start that download now. `show` reports errors.
+  // A requested run needs the full UI immediately, so start that download now. `mountApp` reports errors.
   if (lecture === null && hasRequestedRun()) importPage().catch(() => undefined);
   try {
     if (lecture !== null)
@@ -195,7 +195,7 @@ async function start(): Promise<void> {
         lecture,
       );
     if (typeof Worker === "undefined") throw new Error("This browser has no workers, or does not allow them here.");
-    await show(root, await openFirstSession());
+    await mountApp(root, await openFirstSession());
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     const failure = { reason, isTimeout: isRpcTimeout(error) };

@@ -36,8 +36,8 @@ function choosePlaybackRate(services: AppServices, { isReal, isSlow }: DispatchO
     return { next: SLOW_RATE, says: "Switched to slow motion. At real speed this takes only a moment." };
   }
   if (isReal !== true || getRateToRestore(services) === undefined) return undefined;
-  const why = playbackRate < REAL_RATE ? " This would take too long in slow motion." : "";
-  return { next: REAL_RATE, says: `${REAL_TIME_NOTICE}${why}` };
+  const reason = playbackRate < REAL_RATE ? " This would take too long in slow motion." : "";
+  return { next: REAL_RATE, says: `${REAL_TIME_NOTICE}${reason}` };
 }
 
 /** Sends a command and shows a notification if it is rejected. Returns true if it was applied. */
@@ -67,13 +67,13 @@ export async function dispatchCommand(
   return true;
 }
 
-/** Sends the command that `make` creates from the newest configuration, and shows a problem as a notice. */
+/** Sends the command that `build` creates from the newest configuration, and shows a problem as a notice. */
 export async function changeConfig(
   services: AppServices,
-  make: (config: RunConfig) => Command | undefined,
-  told?: ConfigChangeNotice,
+  build: (config: RunConfig) => Command | undefined,
+  describe?: ConfigChangeNotice,
 ): Promise<void> {
-  const problem = await queueConfigChange(services, make, told);
+  const problem = await queueConfigChange(services, build, describe);
   if (problem !== undefined) services.store.getState().notify(problem);
 }
 

@@ -14,14 +14,14 @@ export function isDrillShown({ view }: ViewState): boolean {
 /** If the user has changed the drill's run, Undo brings it back. Merely watching it leaves no undo step. */
 async function restoreOwnRun(services: AppServices): Promise<void> {
   const { store } = services;
-  const left = store.getState();
-  const own = findOwnRun(left);
-  if (own === undefined) return;
-  await replaceRun(services, { ...own, view: undefined, rate: own.playback?.rate }, "", false);
+  const state = store.getState();
+  const ownRun = findOwnRun(state);
+  if (ownRun === undefined) return;
+  await replaceRun(services, { ...ownRun, view: undefined, rate: ownRun.playback?.rate }, "", false);
   const { scenario, drillRunClosed } = store.getState();
   // If the user cancelled, the drill's run is still open.
-  if (scenario !== own.scenario) return;
-  drillRunClosed(own, left.undoRuns);
+  if (scenario !== ownRun.scenario) return;
+  drillRunClosed(ownRun, state.undoRuns);
   // Opening a run has removed the limit that stops a lesson at its next scene.
   const progress = selectLessonProgress(store.getState());
   if (progress !== undefined) await notifyOnError(services, () => services.session.hold(getStopTime(progress)));

@@ -9,7 +9,7 @@ import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 
 /** Plays at real speed from the file's `view.at`. Undo restores the previous run, speed and view. */
-export async function openPreparedRun(services: AppServices, file: unknown, picture: DiagramName): Promise<void> {
+export async function openPreparedRun(services: AppServices, file: unknown, diagram: DiagramName): Promise<void> {
   const checked = checkScenario(file);
   const compiled = checked.ok ? compileScenario(checked.value, {}) : checked;
   if (!compiled.ok) throw new Error(`The prepared run cannot be opened: ${compiled.problem}`);
@@ -18,7 +18,7 @@ export async function openPreparedRun(services: AppServices, file: unknown, pict
   const playback = { rate: REAL_RATE, playing: true };
   await replaceRun(
     services,
-    { inputs, at: view.at, view: picture, playback },
+    { inputs, at: view.at, view: diagram, playback },
     `Started “${title}”. It is an example run, and Undo brings yours back.`,
   );
 }

@@ -6,9 +6,9 @@ const queues = new WeakMap<AppServices, SerialQueue>();
 
 /** Runs `change` after all earlier changes. Calling this function from inside `change` deadlocks. */
 export function queueRunChange<Result>(services: AppServices, change: () => Promise<Result>): Promise<Result> {
-  const own = queues.get(services) ?? new SerialQueue();
-  queues.set(services, own);
-  return own.take(change);
+  const queue = queues.get(services) ?? new SerialQueue();
+  queues.set(services, queue);
+  return queue.take(change);
 }
 
 /** Cancels any run that is still being opened, then queues `change`. */

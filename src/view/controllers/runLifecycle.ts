@@ -36,28 +36,30 @@ import { preemptRunChange, queueRunChange } from "./runChangeQueue.ts";
 import type { AppServices } from "./services.ts";
 
 /**
- * Opens a saved run at its own playback rate, or else at the current rate. With `begins`, a scenario uses its initial
+ * Opens a saved run at its own playback rate, or else at the current rate. With `isStart`, a scenario uses its initial
  * speed. Returns false if the user cancelled.
  */
-async function openSavedRun({ session, store }: AppServices, run: SavedRun, begins: boolean): Promise<boolean> {
+async function openSavedRun({ session, store }: AppServices, run: SavedRun, isStart: boolean): Promise<boolean> {
   const { failure, shownViolation, scenario, ...now } = store.getState();
   const isBehindLesson = scenario !== undefined && run.scenario === undefined;
-  const { rate, playing } = (isBehindLesson || begins || run.rate !== undefined ? run.playback : undefined) ?? {
+  const { rate, playing } = (isBehindLesson || isStart || run.rate !== undefined ? run.playback : undefined) ?? {
     rate: run.rate ?? now.playbackRate,
     playing: now.playing,
   };
   // A puzzle opens paused, at its exact start time.
-  const waits = isPuzzleOpen({ scenario: run.scenario });
-  if (waits) await session.pause();
+  const isPuzzle = isPuzzleOpen({ scenario: run.scenario });
+  if (isPuzzle) await session.pause();
   if (!(await session.open(run.inputs, run.at))) return false;
   store.getState().runOpened(run.scenario);
-  const starts = begins && run.scenario !== undefined;
-  await session.setPlaybackRate(starts ? run.scenario.speed : rate);
-  if (waits) return true;
+  const startsScenario = isStart && run.scenario !== undefined;
+  await session.setPlaybackRate(startsScenario ? run.scenario.speed : rate);
+  if (isPuzzle) return true;
   // A lesson chooses its own view. `openView` would judge the view by the former run, until the next frame arrives.
   if (run.view !== undefined && run.scenario?.lesson === undefined) store.getState().startView(run.view);
   // Resume if the previous run was paused only by a failure or to show a violation, and not by the user.
-  await (starts || playing || failure !== undefined || shownViolation?.wasPlaying ? session.play() : session.pause());
+  await (startsScenario || playing || failure !== undefined || shownViolation?.wasPlaying
+    ? session.play()
+    : session.pause());
   return true;
 }
 
@@ -66,8 +68,8 @@ interface RunRewrite extends Omit<UndoableChange, "before" | "at" | "end"> {
   readonly inputs: RunInputs;
   /** The time at which to open the run. Defaults to the playhead position. */
   readonly at?: Micros;
-  /** Returns the notice. `kept` is the name of the branch that the open run becomes. */
-  readonly says: (kept: string) => string;
+  /** Returns the notice. `branch` is the name of the branch that the open run becomes. */
+  readonly says: (branch: string) => string;
   /** Called once the run is open. */
   readonly afterwards?: () => Promise<void>;
 }
@@ -86,9 +88,9 @@ async function openRewrittenRun(services: AppServices, rewrite: RunRewriter): Pr
   if (typeof rewritten === "string") return notify(rewritten);
   if (isPuzzleOpen({ scenario })) return notify("That would start a new run, which is not allowed in a puzzle.");
   const { inputs, at = now, says, afterwards, ...change } = rewritten;
-  const seen = frames.own?.travelled.end ?? now;
+  const end = frames.own?.travelled.end ?? now;
   if (!(await openSavedRun(services, { inputs, at, scenario }, false))) return;
-  recordChange({ before, at: now, end: later(seen, now), ...change });
+  recordChange({ before, at: now, end: later(end, now), ...change });
   notify(says(currentBranch.name), "undo");
   await afterwards?.();
 }
@@ -99,11 +101,11 @@ export async function rewriteRun(
   rewrite: RunRewriter,
   first?: () => Promise<unknown>,
 ): Promise<void> {
-  const open = async () => {
+  const reopen = async () => {
     await first?.();
     await openRewrittenRun(services, rewrite);
   };
-  await preemptRunChange(services, () => notifyOnError(services, open));
+  await preemptRunChange(services, () => notifyOnError(services, reopen));
 }
 
 /**
@@ -112,25 +114,25 @@ export async function rewriteRun(
  */
 async function captureOpenRun({ session, store }: AppServices): Promise<SavedRun> {
   const { shownViolation, scenario, playbackRate: rate, playing } = store.getState();
-  const open = await session.inputs();
+  const current = await session.inputs();
   // Viewing a violation does not count as pausing.
   const playback = { rate, playing: playing || shownViolation?.wasPlaying === true };
-  return { inputs: open.inputs, at: shownViolation?.from ?? open.at, scenario, playback };
+  return { inputs: current.inputs, at: shownViolation?.from ?? current.at, scenario, playback };
 }
 
 function handsOver({ command }: TimedCommand): boolean {
   return command.kind === "transfer" || (command.kind === "aimed" && command.verb.kind === "transfer");
 }
 
-/** Repeats the run up to now as if `leader`, in the region `where`, had led from the start and never handed over. */
-export async function replayWithLeader(services: AppServices, leader: ReplicaId, where: string): Promise<void> {
-  const open = await notifyOnError(services, () => services.session.inputs());
-  if (open === undefined) return;
-  const { config } = open.inputs;
-  const commands = open.inputs.commands.filter((timed) => !handsOver(timed));
+/** Repeats the run up to now as if `leader`, in `region`, had led from the start and never handed over. */
+export async function replayWithLeader(services: AppServices, leader: ReplicaId, region: string): Promise<void> {
+  const current = await notifyOnError(services, () => services.session.inputs());
+  if (current === undefined) return;
+  const { config } = current.inputs;
+  const commands = current.inputs.commands.filter((timed) => !handsOver(timed));
   const cluster = { ...config.cluster, initialLeader: leader };
-  const inputs = { ...open.inputs, config: { ...config, cluster }, commands };
-  await startRun(services, inputs, open.at, `Replayed with ${nameOf(leader)} in ${where} as the first leader.`);
+  const inputs = { ...current.inputs, config: { ...config, cluster }, commands };
+  await startRun(services, inputs, current.at, `Replayed with ${nameOf(leader)} in ${region} as the first leader.`);
 }
 
 /**
@@ -141,10 +143,10 @@ export async function proposeNewRun(services: AppServices, patch: RunPatch, patc
   const { openDialog, ...state } = services.store.getState();
   const config = configForNewRun(state);
   if (config === undefined) return;
-  const story = patch.replicaCount === undefined ? undefined : await resizeScenario(services, patch.replicaCount);
+  const proposal = patch.replicaCount === undefined ? undefined : await resizeScenario(services, patch.replicaCount);
   const inputs =
     patched === undefined ? createPatchedRun(withTrafficFor(config, patch.dataset), patch) : createRunInputs(patched);
-  const change = story ?? { sentence: describeRunPatch(config, patch), inputs, at: INITIAL_PLAYHEAD_TIME };
+  const change = proposal ?? { sentence: describeRunPatch(config, patch), inputs, at: INITIAL_PLAYHEAD_TIME };
   const { cluster, workload } = change.inputs.config;
   const memory = isImportedDataset(workload.dataset)
     ? describeMemoryUse(workload.dataset, cluster.replicaCount, cluster.searchIndex)
@@ -163,19 +165,19 @@ export async function restartWithConfig(
 ): Promise<void> {
   const config = configForNewRun(services.store.getState());
   if (config === undefined) return;
-  const told = await resizeScenario(services, replicaCount);
-  const { inputs, at } = told ?? { inputs: createPatchedRun(config, { replicaCount }), at: INITIAL_PLAYHEAD_TIME };
+  const proposal = await resizeScenario(services, replicaCount);
+  const { inputs, at } = proposal ?? { inputs: createPatchedRun(config, { replicaCount }), at: INITIAL_PLAYHEAD_TIME };
   const changed = { ...inputs, config: change(inputs.config) };
-  const scenario = told?.scenario && { ...told.scenario, inputs: changed };
+  const scenario = proposal?.scenario && { ...proposal.scenario, inputs: changed };
   await replaceRun(services, { inputs: changed, at, scenario }, "Started a new run.");
 }
 
 /** The scenario of the open run with another number of replicas; undefined if the run has none. */
 async function resizeScenario({ session, store }: AppServices, replicaCount: number): Promise<RunProposal | undefined> {
-  const open = await session.inputs();
-  const story = keepOnlyScripted(open.inputs);
-  if (story.commands.length === 0) return undefined;
-  const inputs = resizeScriptedRun(story, replicaCount);
+  const current = await session.inputs();
+  const scripted = keepOnlyScripted(current.inputs);
+  if (scripted.commands.length === 0) return undefined;
+  const inputs = resizeScriptedRun(scripted, replicaCount);
   const { scenario } = store.getState();
   const at = scenario?.at ?? INITIAL_PLAYHEAD_TIME;
   return {
@@ -221,33 +223,35 @@ export async function leaveLessons(services: AppServices): Promise<void> {
   const { store } = services;
   const { undoRuns, scenario, lessonDraft } = store.getState();
   const isTried = lessonDraft !== undefined && scenario?.name === lessonDraft.id;
-  const own = undoRuns.findLast((saved) =>
+  const ownRun = undoRuns.findLast((saved) =>
     isTried ? saved.scenario?.name !== scenario.name : saved.scenario === undefined,
   );
   await replaceRun(
     services,
-    own ?? DEFAULT_RUN,
-    own === undefined ? "This is the default cluster." : "Your cluster is back as you left it.",
+    ownRun ?? DEFAULT_RUN,
+    ownRun === undefined ? "This is the default cluster." : "Your cluster is back as you left it.",
   );
   // If the user cancelled, the lesson is still open.
-  if (store.getState().scenario !== own?.scenario) return;
-  if (own?.siblings !== undefined) store.getState().restoreBranches(own);
+  if (store.getState().scenario !== ownRun?.scenario) return;
+  if (ownRun?.siblings !== undefined) store.getState().restoreBranches(ownRun);
   if (!isTried) return;
   await services.session.pause();
   store.getState().openDialog({ kind: "ownLesson" });
 }
 
 /**
- * Replaces the open run with `run` as an undoable step, unless the user cancels. With `begins`, a scenario plays at its
- * initial speed.
+ * Replaces the open run with `run` as an undoable step, unless the user cancels. With `isStart`, a scenario plays at
+ * its initial speed.
  */
-export async function replaceRun(services: AppServices, run: SavedRun, notice: string, begins = true): Promise<void> {
+export async function replaceRun(services: AppServices, run: SavedRun, notice: string, isStart = true): Promise<void> {
   const { store } = services;
   const begin = async () => {
-    const left = { ...(await captureOpenRun(services)), view: run.view && store.getState().view };
-    if (!(await openSavedRun(services, run, begins))) return;
+    const previous = { ...(await captureOpenRun(services)), view: run.view && store.getState().view };
+    if (!(await openSavedRun(services, run, isStart))) return;
     // Undo restores the speed too, if the new run has its own.
-    store.getState().recordRunOpened(run.playback === undefined ? left : { ...left, rate: left.playback?.rate });
+    store
+      .getState()
+      .recordRunOpened(run.playback === undefined ? previous : { ...previous, rate: previous.playback?.rate });
     // The puzzle panel shows its own status.
     if (!isPuzzleOpen(store.getState())) store.getState().notify(notice, "undo");
   };
@@ -268,12 +272,12 @@ export async function restartRun(services: AppServices): Promise<void> {
     await replaceRun(services, { inputs, at, scenario }, `“${scenario.title}” again, seed ${inputs.config.seed}.`);
     return;
   }
-  const open = await notifyOnError(services, () => services.session.inputs());
-  if (open === undefined) return;
-  const { seed } = open.inputs.config;
+  const current = await notifyOnError(services, () => services.session.inputs());
+  if (current === undefined) return;
+  const { seed } = current.inputs.config;
   await startRun(
     services,
-    keepOnlyScripted(open.inputs),
+    keepOnlyScripted(current.inputs),
     INITIAL_PLAYHEAD_TIME,
     `Restarted the run with seed ${seed}.`,
   );
@@ -303,9 +307,9 @@ async function restoreRun(
 export async function switchBranch(services: AppServices, target: Branch): Promise<void> {
   const { store } = services;
   const enter = async () => {
-    const left = await captureOpenRun(services);
-    if (!(await openSavedRun(services, { ...target, scenario: left.scenario }, false))) return;
-    store.getState().enterBranch(target, left);
+    const previous = await captureOpenRun(services);
+    if (!(await openSavedRun(services, { ...target, scenario: previous.scenario }, false))) return;
+    store.getState().enterBranch(target, previous);
     store.getState().notify(`Switched to “${target.name}” at ${formatClock(target.at)}.`, "undo");
   };
   await queueRunChange(services, () => notifyOnError(services, enter));
@@ -319,7 +323,7 @@ export async function endScript(services: AppServices): Promise<void> {
       inputs: { ...inputs, commands: inputs.commands.filter((timed) => timed.at <= now) },
       name: `Without the script, from ${formatClock(now)}`,
       endsScript: true,
-      says: (kept) => `Scripted events are stopped. The full run is kept as “${kept}”.`,
+      says: (branch) => `Scripted events are stopped. The full run is kept as “${branch}”.`,
     };
   };
   await queueRunChange(services, () => notifyOnError(services, () => openRewrittenRun(services, withoutRest)));

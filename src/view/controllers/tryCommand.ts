@@ -44,21 +44,21 @@ async function sendAndRecord(
   { more = [], says, rate, name, isRouted = false }: DispatchOptions,
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
-  const shown = store.getState();
-  const route = (one: UserCommand): RoutedCommand => (isRouted ? { command: one } : routeCommand(shown, one));
-  const placed = route(command);
+  const state = store.getState();
+  const route = (input: UserCommand): RoutedCommand => (isRouted ? { command: input } : routeCommand(state, input));
+  const routed = route(command);
   const others = more.map(route);
   const limitError = [command, ...more]
-    .map((one) => replicaLimitError(frames.latest?.replicas ?? [], one))
+    .map((input) => replicaLimitError(frames.latest?.replicas ?? [], input))
     .find(Boolean);
   if (limitError !== undefined) return { taken: false, problem: { field: "replicaId", message: limitError } };
   const { inputs: before, at: now } = await session.inputs();
-  const puzzle = shown.scenario?.puzzle;
-  const moves = [placed, ...others].map((one) => ({ at: now, ...one }));
+  const puzzle = state.scenario?.puzzle;
+  const moves = [routed, ...others].map((move) => ({ at: now, ...move }));
   const foul =
     puzzle && (await import("../../model/protocol/lessons/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
   if (foul !== undefined) return { taken: false, problem: { field: "kind", message: foul } };
-  const outcome = await session.command(placed.command, placed.shard);
+  const outcome = await session.command(routed.command, routed.shard);
   if (!outcome.taken) return outcome;
   const { at } = outcome;
   // A slightly stale frame is good enough, but a later one is not: a playing run advances during the other commands.
@@ -68,33 +68,33 @@ async function sendAndRecord(
     if (!also.taken) return also;
   }
   const { lanes, currentBranch, recordCommand } = store.getState();
-  const given = { before, at, end, name: name ?? formatRoutedCommandName(shown, placed, at, lanes), rate };
-  recordCommand(given);
-  notifyAfterCommand(services, given, currentBranch.name, says);
+  const change = { before, at, end, name: name ?? formatRoutedCommandName(state, routed, at, lanes), rate };
+  recordCommand(change);
+  notifyAfterCommand(services, change, currentBranch.name, says);
   return outcome;
 }
 
-/** Tells the user that a new branch has started or, once per run, that the script continues. `says` is a prefix. */
+/** Tells the user that a new branch has started or, once per run, that the script continues. `notice` is a prefix. */
 function notifyAfterCommand(
   { frames, store }: AppServices,
-  given: UndoableChange,
-  left: string,
-  says: string | undefined,
+  change: UndoableChange,
+  branch: string,
+  notice: string | undefined,
 ): void {
   const { notify, notifyThatScriptContinues } = store.getState();
   // In a puzzle the script cannot be ended and every move changes the run, so neither notification is useful.
   if (isPuzzleOpen(store.getState())) return;
-  const goesOn = given.before.commands.some((timed) => timed.script === true && timed.at > given.at);
-  if (startsNewBranch(given)) {
-    const story = goesOn ? " Scripted events continue in both." : "";
+  const goesOn = change.before.commands.some((timed) => timed.script === true && timed.at > change.at);
+  if (startsNewBranch(change)) {
+    const scriptNote = goesOn ? " Scripted events continue in both." : "";
     notify(
-      `${says === undefined ? "" : `${says} `}A new branch starts at ${formatClock(given.at)}. The earlier run is kept as “${left}”.${story}`,
+      `${notice === undefined ? "" : `${notice} `}A new branch starts at ${formatClock(change.at)}. The earlier run is kept as “${branch}”.${scriptNote}`,
       "undo",
     );
     return;
   }
-  if (says !== undefined) {
-    notify(says, "undo");
+  if (notice !== undefined) {
+    notify(notice, "undo");
     return;
   }
   if (goesOn) notifyThatScriptContinues(frames.latest?.runId);

@@ -79,21 +79,21 @@ function summarizeClient(
   const isSilent = (id: ReplicaId) =>
     !isConnected(cuts, clientId, id) || replicas.some(({ replicaId, alive }) => replicaId === id && !alive);
   // A client that has nothing to write waits for nobody.
-  const writes = openWrite !== undefined || config.workload.writesPerSecond > 0;
+  const hasWrites = openWrite !== undefined || config.workload.writesPerSecond > 0;
   return {
     clientId,
     home,
     ...(region !== undefined && { region }),
-    strandedAt: writes ? writesTo.find(isSilent) : undefined,
+    strandedAt: hasWrites ? writesTo.find(isSilent) : undefined,
     missed,
   };
 }
 
 function summaries(before: readonly ReplicaSummary[], frame: Frame): readonly ReplicaSummary[] {
-  const now = frame.replicas
+  const current = frame.replicas
     .map((replica) => summarizeReplica(replica, frame))
     .map((summary, slot) => keepIfEqual(before[slot] ?? summary, summary));
-  return keepIfEqual(before, now);
+  return keepIfEqual(before, current);
 }
 
 /**
@@ -102,10 +102,10 @@ function summaries(before: readonly ReplicaSummary[], frame: Frame): readonly Re
  */
 function trimOlderEvents(events: readonly ClusterEvent[]) {
   const ofElections = events.filter((event) => getElectionCandidate(event) !== undefined);
-  const others = events.filter((event) => event.source !== "client" && getElectionCandidate(event) === undefined);
-  const kept = new Set([...ofElections.slice(-MAX_OLDER_ELECTION_EVENTS), ...others.slice(-MAX_OLDER_EVENTS)]);
+  const otherEvents = events.filter((event) => event.source !== "client" && getElectionCandidate(event) === undefined);
+  const retained = new Set([...ofElections.slice(-MAX_OLDER_ELECTION_EVENTS), ...otherEvents.slice(-MAX_OLDER_EVENTS)]);
   return {
-    older: events.filter((event) => kept.has(event)),
+    older: events.filter((event) => retained.has(event)),
     lacksElections: ofElections.length > MAX_OLDER_ELECTION_EVENTS,
   };
 }
@@ -116,14 +116,14 @@ function appendToFeed(before: RunState, batch: FrameBatch): Feed {
   const feedOmitted = before.feedOmitted + batch.eventsOmitted;
   const lacksElections = before.lacksElections || batch.eventsOmitted > 0;
   if (batch.events.length === 0) return { feed: before.feed, feedOmitted, lacksElections };
-  const all = [...before.feed, ...batch.events];
-  if (all.length <= MAX_RECENT_EVENTS) return { feed: all, feedOmitted, lacksElections };
-  const { older, ...left } = trimOlderEvents(all.slice(0, -MAX_RECENT_EVENTS));
-  const feed = [...older, ...all.slice(-MAX_RECENT_EVENTS)];
+  const events = [...before.feed, ...batch.events];
+  if (events.length <= MAX_RECENT_EVENTS) return { feed: events, feedOmitted, lacksElections };
+  const { older, ...omissions } = trimOlderEvents(events.slice(0, -MAX_RECENT_EVENTS));
+  const feed = [...older, ...events.slice(-MAX_RECENT_EVENTS)];
   return {
     feed,
-    feedOmitted: feedOmitted + all.length - feed.length,
-    lacksElections: lacksElections || left.lacksElections,
+    feedOmitted: feedOmitted + events.length - feed.length,
+    lacksElections: lacksElections || omissions.lacksElections,
   };
 }
 
@@ -136,10 +136,13 @@ function selectMarkerEvents(before: RunState, { events }: FrameBatch): readonly 
 
 function truncateAtBranch(
   before: Pick<RunState, "feed" | "lanes">,
-  cut: BranchStart,
+  branchStart: BranchStart,
 ): Pick<RunState, "feed" | "lanes"> {
-  const feed = before.feed.filter((event) => isBeforeBranch(cut, event));
-  return { feed: feed.length === before.feed.length ? before.feed : feed, lanes: truncateLanes(before.lanes, cut) };
+  const feed = before.feed.filter((event) => isBeforeBranch(branchStart, event));
+  return {
+    feed: feed.length === before.feed.length ? before.feed : feed,
+    lanes: truncateLanes(before.lanes, branchStart),
+  };
 }
 
 /** After a rewind, a frame lacks the later replicas and moves, but the feed still has their events. */
@@ -150,43 +153,47 @@ function listShardNames(before: RunState, frame: Frame): ShardNames {
   const moves = sharded.arrived.filter(({ shard }) => shard === sharded.shown);
   const isSame = before.runId === runId && before.travelled.branch === travelled.branch;
   const looksBack = isSame && getShownShard(before) === sharded.shown && virtualNow < travelled.end;
-  const known = looksBack ? before.shardNames : OWN_NAMES;
+  const knownNames = looksBack ? before.shardNames : OWN_NAMES;
   return {
-    names: [...names, ...known.names.slice(names.length)],
-    moves: [...moves, ...known.moves.slice(moves.length)],
+    names: [...names, ...knownNames.names.slice(names.length)],
+    moves: [...moves, ...knownNames.moves.slice(moves.length)],
   };
 }
 
 /** Returns totals over all shards in the shard overview, and otherwise the values of the visible shard or cluster. */
 function shardFacts(before: RunState & ShardSelection, frame: Frame) {
   const { sharded, counters, doomedWrites, verdicts, cuts } = frame;
-  const isWhole = sharded !== undefined && isShardOverview({ ...before, sharded });
-  const all = isWhole ? aggregateShards(frame, sharded, before) : undefined;
+  const isOverview = sharded !== undefined && isShardOverview({ ...before, sharded });
+  const totals = isOverview ? aggregateShards(frame, sharded, before) : undefined;
   return {
     sharded: keepIfEqual(before.sharded, sharded),
     shardNames: keepIfEqual(before.shardNames, listShardNames(before, frame)),
-    allShards: keepIfEqual(before.allShards, all?.allShards),
-    counters: keepIfEqual(before.counters, all?.counters ?? counters),
-    requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),
-    doomedWrites: all?.doomedWrites ?? doomedWrites,
-    pendingLosses: (all ?? frame).pendingLosses,
-    modes: keepIfEqual(before.modes, sumModeCounts(isWhole ? sharded.shards : [frame])),
-    stranded: keepIfEqual(before.stranded, (all ?? frame).stranded),
-    verdicts: keepIfEqual(before.verdicts, all?.verdicts ?? verdicts),
-    cuts: keepIfEqual(before.cuts, all?.cuts ?? cuts),
+    allShards: keepIfEqual(before.allShards, totals?.allShards),
+    counters: keepIfEqual(before.counters, totals?.counters ?? counters),
+    requests: keepIfEqual(before.requests, (totals && sharded?.requests) ?? frame.requests),
+    doomedWrites: totals?.doomedWrites ?? doomedWrites,
+    pendingLosses: (totals ?? frame).pendingLosses,
+    modes: keepIfEqual(before.modes, sumModeCounts(isOverview ? sharded.shards : [frame])),
+    stranded: keepIfEqual(before.stranded, (totals ?? frame).stranded),
+    verdicts: keepIfEqual(before.verdicts, totals?.verdicts ?? verdicts),
+    cuts: keepIfEqual(before.cuts, totals?.cuts ?? cuts),
   };
 }
 
 /** Extracts the state that comes from a single frame, as opposed to history accumulated over many frames. */
-export function extractFrameState(before: RunState & ShardSelection, whole: Frame) {
-  const frame = withCurrentMembers(whole);
+export function extractFrameState(before: RunState & ShardSelection, fullFrame: Frame) {
+  const frame = withCurrentMembers(fullFrame);
   return {
-    ...shardFacts(before, whole),
+    ...shardFacts(before, fullFrame),
     runId: frame.runId,
     config: keepIfEqual(before.config, frame.config),
     group: keepIfEqual(
       before.group,
-      whole.group && { ...whole.group, atFirst: getInitialMembersConfig(whole), asSet: whole.config.cluster },
+      fullFrame.group && {
+        ...fullFrame.group,
+        atFirst: getInitialMembersConfig(fullFrame),
+        asSet: fullFrame.config.cluster,
+      },
     ),
     controller: keepIfEqual(before.controller, frame.controller),
     metadata: keepIfEqual(before.metadata, frame.metadata),
@@ -224,11 +231,15 @@ function longestLag(samples: readonly LagSample[]): number {
 
 /** The highest numbers of bad answers and failed writes, and the longest lag so far. A new branch starts again from `past`. */
 function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: FrameBatch): PeakMetrics {
-  const whole = { counters: frame.counters, sharded: frame.sharded, requests: (frame.sharded ?? frame).requests };
+  const clusterFacts = {
+    counters: frame.counters,
+    sharded: frame.sharded,
+    requests: (frame.sharded ?? frame).requests,
+  };
   const now = {
     stale: frame.customers?.stale ?? 0,
-    empty: countFailedSearches(whole),
-    failedWrites: countFailedWrites(whole),
+    empty: countFailedSearches(clusterFacts),
+    failedWrites: countFailedWrites(clusterFacts),
     lag: longestLag(lanes),
   };
   if (frame.runId !== before.runId || frame.preview !== undefined) return now;
@@ -247,11 +258,13 @@ function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: 
  * run starts with its overview.
  */
 function closeUnavailableViews(before: ViewState, frame: Frame, shard: number | undefined): Partial<UiState> {
-  const open = listOpenViews(before);
+  const openViews = listOpenViews(before);
   const isAvailable = (view: MainViewName): boolean =>
     (view === before.view && isDiagramName(view)) || whyViewUnavailable(frame, view) === undefined;
-  const kept = open.filter((view) => isAvailable(view) && !(frame.sharded && shard === undefined && isShardView(view)));
-  return kept.length === open.length ? {} : withViews(kept, before);
+  const keptViews = openViews.filter(
+    (view) => isAvailable(view) && !(frame.sharded && shard === undefined && isShardView(view)),
+  );
+  return keptViews.length === openViews.length ? {} : withViews(keptViews, before);
 }
 
 /** A shard stays open for its view, followed item or inspector if the new run has that shard, as after an undo. */
@@ -309,14 +322,14 @@ class HistoryCache {
       return noHistory();
     }
     const { feed, feedOmitted, lacksElections, lanes, furthest } = state;
-    const own = { feed, feedOmitted, lacksElections, lanes, furthest };
-    const [shown, next] = [getShownShard(state), getShownShard(frame)];
-    const isSame = shown === next && frame.preview === state.preview;
-    if (!isSame && state.preview === undefined) this.#byShard.set(shown, own);
+    const history = { feed, feedOmitted, lacksElections, lanes, furthest };
+    const [shownShard, next] = [getShownShard(state), getShownShard(frame)];
+    const isSame = shownShard === next && frame.preview === state.preview;
+    if (!isSame && state.preview === undefined) this.#byShard.set(shownShard, history);
     if (cut !== undefined)
-      for (const [shard, kept] of this.#byShard)
-        this.#byShard.set(shard, { ...kept, ...truncateAtBranch(kept, getBranchStart(cut, shard)) });
-    if (isSame) return own;
+      for (const [shard, stored] of this.#byShard)
+        this.#byShard.set(shard, { ...stored, ...truncateAtBranch(stored, getBranchStart(cut, shard)) });
+    if (isSame) return history;
     return (frame.preview === undefined ? this.#byShard.get(next) : undefined) ?? noHistory();
   }
 }
@@ -328,17 +341,17 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
   return (batch) => {
     const before = store.getState();
     const isNewRun = batch.frame.runId !== before.runId;
-    const known = { ...before, ...histories.before(before, batch) };
-    const cut = batch.cut && getBranchStart(batch.cut, getShownShard(batch.frame));
-    const kept = cut === undefined ? known : { ...known, ...truncateAtBranch(known, cut) };
+    const previous = { ...before, ...histories.before(before, batch) };
+    const branchStart = batch.cut && getBranchStart(batch.cut, getShownShard(batch.frame));
+    const base = branchStart === undefined ? previous : { ...previous, ...truncateAtBranch(previous, branchStart) };
     const { virtualNow, travelled } = batch.frame;
     // After rewinding, a frame does not list the leaders that were elected later.
-    const looksBack = virtualNow < travelled.end && kept.lanes.leaderships.length > 0 && batch.cut === undefined;
-    const leaderships = looksBack ? kept.lanes.leaderships : batch.frame.leaderships;
-    const appended = appendLanes(kept.lanes, { ...batch, events: selectMarkerEvents(kept, batch), leaderships });
-    const news = appendToFeed(kept, batch);
+    const looksBack = virtualNow < travelled.end && base.lanes.leaderships.length > 0 && batch.cut === undefined;
+    const leaderships = looksBack ? base.lanes.leaderships : batch.frame.leaderships;
+    const newLanes = appendLanes(base.lanes, { ...batch, events: selectMarkerEvents(base, batch), leaderships });
+    const feed = appendToFeed(base, batch);
     const { conflict } = batch.frame;
-    const lanes = conflict === undefined ? appended : addConflictMarks(appended, conflict, news.feed);
+    const lanes = conflict === undefined ? newLanes : addConflictMarks(newLanes, conflict, feed.feed);
     const isSearchUndone = batch.cut !== undefined && batch.cut.at < (before.comparison?.at ?? 0);
     const reset = isNewRun ? resetUiForNewRun(before, batch.frame) : {};
     const frameState = extractFrameState({ ...before, ...reset }, batch.frame);
@@ -349,8 +362,8 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
       ...reset,
       ...frameState,
       outages: keepIfEqual(before.outages, collectOutages(batch, frameState.allShards !== undefined)),
-      ...news,
-      furthest: updatePeaks(known, kept.lanes, batch),
+      ...feed,
+      furthest: updatePeaks(previous, base.lanes, batch),
       lanes,
       lanesVersion: lanes !== before.lanes ? before.lanesVersion + 1 : before.lanesVersion,
     });

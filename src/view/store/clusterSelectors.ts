@@ -22,7 +22,7 @@ import type { ClientSummary, ReplicaSummary, RunState } from "./runState.ts";
 export function findLeaders(replicas: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
   return replicas
     .filter(({ alive, role }) => alive && role === "leader")
-    .sort((one, other) => other.term - one.term || one.replicaId - other.replicaId);
+    .sort((a, b) => b.term - a.term || a.replicaId - b.replicaId);
 }
 
 /** The running leader with the highest term; undefined when no replica leads. */
@@ -45,7 +45,7 @@ export function pickReplicaToKill({
 export function findCandidates(replicas: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
   return replicas
     .filter(({ alive, role }) => alive && (role === "candidate" || role === "preCandidate"))
-    .sort((one, other) => other.term - one.term || one.replicaId - other.replicaId);
+    .sort((a, b) => b.term - a.term || a.replicaId - b.replicaId);
 }
 
 /** The state that determines which replicas can communicate. Both the store and a frame satisfy this type. */
@@ -54,8 +54,8 @@ export interface ConnectivityState extends Pick<RunState, "cuts"> {
 }
 
 /** True when the link between `a` and `b` carries messages both ways. */
-export function isConnected(cuts: RunState["cuts"], a: Address, b: Address): boolean {
-  return !cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+export function isConnected(links: RunState["cuts"], a: Address, b: Address): boolean {
+  return !links.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 
 /** A client without a region of its own belongs to the region of the replica that it uses. */

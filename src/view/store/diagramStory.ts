@@ -6,8 +6,8 @@ import { isPuzzleOpen } from "./lessons/puzzle.ts";
 import type { ViewState } from "./viewStore.ts";
 import { VIEWS } from "./views.ts";
 
-export function isNarratedDiagram(picture: string | undefined): boolean {
-  return isDiagramName(picture) && VIEWS[picture].hasStory;
+export function isNarratedDiagram(view: string | undefined): boolean {
+  return isDiagramName(view) && VIEWS[view].hasStory;
 }
 
 /** False in lessons and puzzles, which have their own text. */

@@ -81,8 +81,8 @@ export function selectDrillResult({ scenario, undoRuns }: RunWithHistory): Drill
 export function selectShownWrongAnswer(
   state: RunWithHistory & Pick<RunState, "virtualNow" | "playing">,
 ): WrongAnswer | undefined {
-  const wrong = selectDrillResult(state)?.wrongAnswer;
-  return !state.playing && state.virtualNow === wrong?.at ? wrong : undefined;
+  const wrongAnswer = selectDrillResult(state)?.wrongAnswer;
+  return !state.playing && state.virtualNow === wrongAnswer?.at ? wrongAnswer : undefined;
 }
 
 /** The failed requests as the drill counts them; undefined unless its result applies. */
@@ -94,7 +94,7 @@ export function countDrillFailures(
   if (requests === undefined || leftOut === undefined) return undefined;
   const count = (status: RequestStatus): number =>
     leftOut.reduce(
-      (rest, name) => rest - countFailures(status.failuresByClient[name] ?? NO_FAILURES),
+      (remaining, name) => remaining - countFailures(status.failuresByClient[name] ?? NO_FAILURES),
       countUnsuccessful(status),
     );
   return { writes: count(requests.writes), reads: count(requests.reads), searches: count(requests.searches) };

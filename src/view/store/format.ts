@@ -45,11 +45,11 @@ export function spellCount(value: number): string {
   return smallNumbers[value] ?? String(value);
 }
 
-/** Truncates a name to `most` characters, including the ellipsis. */
-export function truncateName(name: string, most: number): string {
+/** Truncates a name to `maxLength` characters, including the ellipsis. */
+export function truncateName(name: string, maxLength: number): string {
   const letters = [...name];
-  const start = letters.slice(0, most - 1).join("");
-  return letters.length > most ? `${start.trimEnd()}…` : name;
+  const start = letters.slice(0, maxLength - 1).join("");
+  return letters.length > maxLength ? `${start.trimEnd()}…` : name;
 }
 
 /** A price in euros, on one line. */

@@ -16,8 +16,8 @@ export interface BranchStart {
 }
 
 /** True when `event` happened before the new branch began, so that both branches share it. */
-export function isBeforeBranch(cut: BranchStart, { sequence }: ClusterEvent): boolean {
-  return sequence < cut.sequence;
+export function isBeforeBranch(branchStart: BranchStart, { sequence }: ClusterEvent): boolean {
+  return sequence < branchStart.sequence;
 }
 
 /** Where the branch starts in the history of one shard. */
@@ -48,13 +48,13 @@ export class FrameCollector {
   #recalls: RecallSample[] = [];
   #writes: WriteSample[] = [];
   #branchPoint: BranchPoint | undefined;
-  #place: { readonly runId: number; readonly branch: number } | undefined;
+  #position: { readonly runId: number; readonly branch: number } | undefined;
 
   /** Adds one frame. Content that was collected from another run or branch is dropped. */
   add(frame: Frame): void {
-    const before = this.#place;
+    const before = this.#position;
     const { branch, since } = frame.travelled;
-    this.#place = { runId: frame.runId, branch };
+    this.#position = { runId: frame.runId, branch };
     if (before?.runId !== frame.runId) this.#clear();
     else if (before.branch !== branch && since !== undefined) this.#branch(since, getShownShard(frame));
     this.#frame = frame;
@@ -89,11 +89,11 @@ export class FrameCollector {
 
   #branch(point: BranchPoint, shard: number): void {
     if (this.#branchPoint === undefined || point.at < this.#branchPoint.at) this.#branchPoint = point;
-    const cut = getBranchStart(point, shard);
-    this.#events = this.#events.filter((event) => isBeforeBranch(cut, event));
-    this.#lanes = this.#lanes.filter(({ at }) => at <= cut.at);
-    this.#recalls = this.#recalls.filter(({ at }) => at <= cut.at);
-    this.#writes = this.#writes.filter(({ at }) => at <= cut.at);
+    const branchStart = getBranchStart(point, shard);
+    this.#events = this.#events.filter((event) => isBeforeBranch(branchStart, event));
+    this.#lanes = this.#lanes.filter(({ at }) => at <= branchStart.at);
+    this.#recalls = this.#recalls.filter(({ at }) => at <= branchStart.at);
+    this.#writes = this.#writes.filter(({ at }) => at <= branchStart.at);
   }
 
   #clear(): void {

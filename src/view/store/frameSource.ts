@@ -9,7 +9,7 @@ type FrameListener = (frame: Frame, isKeyFrame: boolean) => void;
 
 export class FrameSource {
   #latest: Frame | undefined;
-  #own: Frame | undefined;
+  #realFrame: Frame | undefined;
   readonly #listeners = new Set<FrameListener>();
   readonly #subscriptionListeners = new Set<() => void>();
 
@@ -19,7 +19,7 @@ export class FrameSource {
 
   /** The latest frame of the open run itself, which a preview does not replace. */
   get own(): Frame | undefined {
-    return this.#own;
+    return this.#realFrame;
   }
 
   /**
@@ -46,7 +46,7 @@ export class FrameSource {
 
   publish(frame: Frame, isKeyFrame = true): void {
     this.#latest = frame;
-    if (frame.preview === undefined) this.#own = frame;
+    if (frame.preview === undefined) this.#realFrame = frame;
     for (const listener of this.#listeners) listener(frame, isKeyFrame);
   }
 }

@@ -56,7 +56,7 @@ type ViewsAndShard = OpenViews & ShardSelection;
  * view that needs a shard opens one.
  */
 export function withViews(pictures: readonly MainViewName[], before?: ViewsAndShard): OpenViews & ShardOpening {
-  const kept = (name: ViewName): OpenViews | undefined =>
+  const keepOnly = (name: ViewName): OpenViews | undefined =>
     pictures.map(getViewName).includes(name) ? before : undefined;
   const features = pictures.map((view) => VIEWS[getViewName(view)].feature);
   return {
@@ -64,13 +64,13 @@ export function withViews(pictures: readonly MainViewName[], before?: ViewsAndSh
     view: pictures.at(-1) ?? "stage",
     coveredViews: pictures.slice(0, -1),
     requestedViews: before?.requestedViews && [],
-    why: kept("spacetime")?.why,
+    why: keepOnly("spacetime")?.why,
     isOpenedByWhy: false,
-    spacetimeSelection: kept("spacetime")?.spacetimeSelection,
-    mapReplica: kept("map")?.mapReplica,
-    mapPair: kept("map")?.mapPair,
-    mapMark: kept("map")?.mapMark,
-    compareChoices: kept("compare")?.compareChoices,
+    spacetimeSelection: keepOnly("spacetime")?.spacetimeSelection,
+    mapReplica: keepOnly("map")?.mapReplica,
+    mapPair: keepOnly("map")?.mapPair,
+    mapMark: keepOnly("map")?.mapMark,
+    compareChoices: keepOnly("compare")?.compareChoices,
   };
 }
 
@@ -82,6 +82,6 @@ export function withRunUncovered(before: ViewsAndShard): ReturnType<typeof withV
 
 /** A view that is already open moves to the top. Showing the stage closes every view. */
 export function withViewOnTop(view: MainViewName, before: ViewsAndShard): ReturnType<typeof withViews> {
-  const others = listOpenViews(before).filter((open) => getViewName(open) !== getViewName(view));
+  const others = listOpenViews(before).filter((name) => getViewName(name) !== getViewName(view));
   return withViews(view === "stage" ? [] : [...others, view], before);
 }

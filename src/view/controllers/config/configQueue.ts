@@ -18,13 +18,13 @@ const pendingChanges = new WeakMap<AppServices, Promise<unknown>>();
 /** Resolves once a frame shows the effect of a command that changed `config`. */
 function waitUntilShown(config: RunConfig, { frames }: AppServices): Promise<void> {
   return new Promise((resolve) => {
-    let left = FRAMES_TO_WAIT;
+    let framesLeft = FRAMES_TO_WAIT;
     const before = frames.latest;
     const stop = frames.subscribe((frame) => {
       // Frames from before, and frames interpolated between two others, do not count.
       if (frame === before || frame !== frames.latest) return;
-      left -= 1;
-      if (left > 0 && deepEqual(withCurrentMembers(frame).config, config)) return;
+      framesLeft -= 1;
+      if (framesLeft > 0 && deepEqual(withCurrentMembers(frame).config, config)) return;
       stop();
       resolve();
     });
@@ -40,21 +40,21 @@ export type ConfigChangeNotice = (command: Command, config: RunConfig) => string
 export async function queueConfigChange(
   services: AppServices,
   change: (config: RunConfig) => Command | string | undefined,
-  told: ConfigChangeNotice = () => undefined,
+  describe: ConfigChangeNotice = () => undefined,
 ): Promise<string | undefined> {
   const { frames, store } = services;
   const newest = () => (frames.own === undefined ? store.getState() : withCurrentMembers(frames.own)).config;
-  const shown = newest();
-  const refused = shown && change(shown);
+  const shownConfig = newest();
+  const refused = shownConfig && change(shownConfig);
   // A wrong value is reported without waiting for a frame.
   if (typeof refused === "string") return refused;
   const before = pendingChanges.get(services) ?? Promise.resolve();
-  const made = before.then(async () => {
+  const applied = before.then(async () => {
     const config = newest();
     if (config === undefined) return { problem: undefined, isSeen: undefined };
     const command = change(config);
     if (command === undefined || typeof command === "string") return { problem: command, isSeen: undefined };
-    const says = told(command, config);
+    const says = describe(command, config);
     const outcome = await notifyOnError(services, () =>
       tryCommand(services, command, says === undefined ? {} : { says }),
     );
@@ -64,10 +64,10 @@ export async function queueConfigChange(
   // The next change waits until a frame shows this one; the caller does not have to wait.
   pendingChanges.set(
     services,
-    made.then(
+    applied.then(
       ({ isSeen }) => isSeen,
       () => undefined,
     ),
   );
-  return (await made).problem;
+  return (await applied).problem;
 }

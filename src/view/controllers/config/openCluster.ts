@@ -42,8 +42,8 @@ function repairConfig(saved: RunConfig): RunConfig {
   const config = fitController(convertConfig(saved.cluster.mode, saved, []));
   const { controller } = config.cluster;
   const { overrides, ...network } = restrictNetwork(config.network, memberCount(config));
-  const canReach = (one: Address, other: Address): boolean =>
-    one !== CONTROLLER || (controller !== undefined && !isClient(other));
+  const canReach = (from: Address, to: Address): boolean =>
+    from !== CONTROLLER || (controller !== undefined && !isClient(to));
   return {
     ...config,
     cluster: { ...config.cluster, ...(controller && { controller: repairController(controller) }) },
@@ -63,7 +63,7 @@ export async function readOpenSetup(services: AppServices): Promise<ClusterSetup
 }
 
 /** The configuration of `setup`, with the seed and the dataset of the open run. */
-export function configForStage(setup: ClusterSetup, open: RunConfig): RunConfig {
-  const config = configOfSetup(setup, open.seed);
-  return { ...config, workload: { ...config.workload, dataset: open.workload.dataset } };
+export function configForStage(setup: ClusterSetup, current: RunConfig): RunConfig {
+  const config = configOfSetup(setup, current.seed);
+  return { ...config, workload: { ...config.workload, dataset: current.workload.dataset } };
 }

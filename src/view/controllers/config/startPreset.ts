@@ -9,9 +9,9 @@ import type { AppServices } from "../services.ts";
 /** A lesson's shards and workload serve only that lesson, so they stay behind. The user's own setup is kept. */
 export function startPreset(services: AppServices, preset: Preset): Promise<void> {
   const { scenario, sharded } = services.store.getState();
-  const kept = `It keeps the ${sharded === undefined ? "" : "shards, "}network and request rates of your run.`;
+  const keptNote = `It keeps the ${sharded === undefined ? "" : "shards, "}network and request rates of your run.`;
   const notice = `Started a new run with the settings of ${preset.title}. ${presetLabel(preset)}.`;
   return scenario === undefined
-    ? startConvertedRun(services, (config) => applyPreset(config, preset), `${notice} ${kept}`)
+    ? startConvertedRun(services, (config) => applyPreset(config, preset), `${notice} ${keptNote}`)
     : startConvertedRun(services, ({ seed }) => applyPreset(firstPageRun(seed), preset), notice);
 }

@@ -23,8 +23,8 @@ export async function startConvertedRun(
   notice: string,
 ): Promise<void> {
   await notifyOnError(services, async () => {
-    const shown = configForNewRun(services.store.getState()) ?? (await services.session.inputs()).inputs.config;
-    const { config: current } = createPatchedRun(shown, {});
+    const config = configForNewRun(services.store.getState()) ?? (await services.session.inputs()).inputs.config;
+    const { config: current } = createPatchedRun(config, {});
     await startRun(services, createRunInputs(convert(current)), INITIAL_PLAYHEAD_TIME, notice);
   });
 }
@@ -52,7 +52,7 @@ async function replayWithOptions(
         },
         name: `Other ${subject} options, from the beginning`,
         isReplay: true,
-        says: (kept) => `The same events were replayed with the new options. The earlier run is kept as “${kept}”.`,
+        says: (branch) => `The same events were replayed with the new options. The earlier run is kept as “${branch}”.`,
       };
     }),
   );

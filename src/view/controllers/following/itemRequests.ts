@@ -24,8 +24,8 @@ export async function chooseDefaultItem(services: AppServices): Promise<void> {
   const { chosenItem, receipts, shard, runId } = store.getState();
   const id =
     chosenItem ?? receipts.at(-1)?.operation.id ?? (await notifyOnError(services, () => findProminentItem(services)));
-  const now = store.getState();
-  if (now.chosenItem === undefined && now.shard === shard && now.runId === runId) store.getState().chooseItem(id);
+  const state = store.getState();
+  if (state.chosenItem === undefined && state.shard === shard && state.runId === runId) store.getState().chooseItem(id);
 }
 
 /** Pauses the run at the moment when the request leaves its client. Returns true if the request was accepted. */

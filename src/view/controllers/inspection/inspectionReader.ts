@@ -22,33 +22,33 @@ async function traceMessage(
   for (let start = sentAt; ; ) {
     const end = earlier(after(start, SEARCH_SPAN), micros(now + 1));
     const chronicle = await session.ask("chronicle", { from: start, to: end, limit: MAX_EVENTS_PER_SPAN });
-    const found = chronicle.messages.find(
-      (one) => one.id === flight && one.from === from && one.to === to && one.sentAt === sentAt,
+    const match = chronicle.messages.find(
+      (message) => message.id === flight && message.from === from && message.to === to && message.sentAt === sentAt,
     );
-    const isOpen = found !== undefined && found.lost === undefined && found.arrivedIn === undefined;
-    if (!isOpen || chronicle.to >= now || chronicle.to <= start) return found;
+    const isOpen = match !== undefined && match.lost === undefined && match.arrivedIn === undefined;
+    if (!isOpen || chronicle.to >= now || chronicle.to <= start) return match;
     start = chronicle.to;
   }
 }
 
-function findFate(traced: ChronicleMessage | undefined, now: Micros): MessageFate {
-  if (traced === undefined) return { kind: "absent" };
-  const { lost, arrivesAt } = traced;
+function findFate(message: ChronicleMessage | undefined, now: Micros): MessageFate {
+  if (message === undefined) return { kind: "absent" };
+  const { lost, arrivesAt } = message;
   return lost ? { kind: lost.at > now ? "doomed" : "lost", at: lost.at } : { kind: "arrived", at: arrivesAt };
 }
 
 /** The reader remembers the message, so it serves only one branch of one run. */
 export function createInspectionReader(target: InspectionTarget): (session: ClusterSession) => Promise<Inspection> {
-  let known: MessageContents | undefined;
+  let cached: MessageContents | undefined;
   let trace: { readonly found: ChronicleMessage | undefined } | undefined;
   return async (session) => {
-    let inspection = await session.ask("inspect", target, known);
-    known = inspection.message;
+    let inspection = await session.ask("inspect", target, cached);
+    cached = inspection.message;
     if (target.kind === "replica" || inspection.fate !== undefined) return inspection;
     trace ??= { found: await traceMessage(session, target, inspection.at) };
-    if (known === undefined && trace.found !== undefined) {
-      known = { summary: trace.found.content };
-      inspection = await session.ask("inspect", target, known);
+    if (cached === undefined && trace.found !== undefined) {
+      cached = { summary: trace.found.content };
+      inspection = await session.ask("inspect", target, cached);
     }
     return { ...inspection, fate: inspection.fate ?? findFate(trace.found, inspection.at) };
   };

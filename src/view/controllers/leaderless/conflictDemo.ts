@@ -50,12 +50,12 @@ function withConflictingWrites(inputs: RunInputs, at: Micros, { cutOff, shops: [
     [millis(1_500), write(inside, CONFLICT_DEMO_PRODUCT.texts[1])],
     [millis(3_000), { do: "heal" }],
   ];
-  const own = actions.flatMap(([wait, action]) =>
+  const demoCommands = actions.flatMap(([wait, action]) =>
     compileButtonActions([action], inputs.config).map((command): TimedCommand => ({ at: after(at, wait), command })),
   );
   const before = inputs.commands.filter((timed) => timed.at <= at);
   const script = inputs.commands.filter((timed) => timed.at > at && timed.script === true);
-  return { ...inputs, commands: [...before, ...[...own, ...script].sort((a, b) => a.at - b.at)] };
+  return { ...inputs, commands: [...before, ...[...demoCommands, ...script].sort((a, b) => a.at - b.at)] };
 }
 
 /** Starts the conflict demonstration at the current time. */

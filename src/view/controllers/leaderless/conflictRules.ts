@@ -31,12 +31,12 @@ function ruleAt({ commands, config }: RunInputs, now: Micros): ConflictRule {
 export function withConflictRule(inputs: RunInputs, at: Micros, conflictRule: ConflictRule): RunInputs {
   const { commands, config } = inputs;
   const before = commands.filter((timed) => timed.at < at);
-  const now = before.flatMap(settingsIn).at(-1) ?? leaderlessConfigOf(config.cluster);
-  const rest = commands.filter(
+  const current = before.flatMap(settingsIn).at(-1) ?? leaderlessConfigOf(config.cluster);
+  const remaining = commands.filter(
     (timed) => timed.at >= at && (timed.script === true || (timed.at === at && timed.command.kind !== "setLeaderless")),
   );
-  const chosen: TimedCommand = { at, command: { kind: "setLeaderless", settings: { ...now, conflictRule } } };
-  return { ...inputs, commands: [...before, chosen, ...rest] };
+  const ruleChange: TimedCommand = { at, command: { kind: "setLeaderless", settings: { ...current, conflictRule } } };
+  return { ...inputs, commands: [...before, ruleChange, ...remaining] };
 }
 
 /** Switches `clients` to the second embedding model at `since`, the start of the partition. */
@@ -49,24 +49,24 @@ export function withNewerModel(inputs: RunInputs, since: Micros, clients: readon
   };
 }
 
-/** Opens the run that `change` returns at time `at`, and plays it. `more` returns a suffix for the notification. */
+/** Opens the run that `change` returns at time `at`, and plays it. `addNote` returns a suffix for the notice. */
 async function replayFrom(
   services: AppServices,
   at: Micros,
   name: string,
   change: (inputs: RunInputs, now: Micros) => RunInputs | undefined,
-  more: (before: RunInputs, inputs: RunInputs) => string = () => "",
+  addNote: (before: RunInputs, inputs: RunInputs) => string = () => "",
 ): Promise<void> {
   await rewriteRun(services, (before, now) => {
     const inputs = change(before, now);
     if (inputs === undefined) return undefined;
-    const told = `${name}: the run continues from ${formatClock(at)}. The earlier run is kept as`;
+    const notice = `${name}: the run continues from ${formatClock(at)}. The earlier run is kept as`;
     return {
       inputs,
       at,
       name: `${name}, from ${formatClock(at)}`,
       isReplay: true,
-      says: (kept) => `${told} “${kept}”.${more(before, inputs)}`,
+      says: (branch) => `${notice} “${branch}”.${addNote(before, inputs)}`,
       afterwards: () => services.session.play(),
     };
   });

@@ -34,10 +34,10 @@ function hasScenes(scenario: LoadedScenario | undefined): scenario is LoadedLess
 }
 
 function formatGuesses({ lesson, guesses }: LessonProgress): readonly string[] {
-  return lesson.scenes.flatMap(({ ask }, at) => {
-    const guess = guesses[at];
-    const said = ask === undefined || guess === undefined ? "" : formatGuess(ask, guess);
-    return said === "" ? [] : [said];
+  return lesson.scenes.flatMap(({ ask }, index) => {
+    const guess = guesses[index];
+    const guessText = ask === undefined || guess === undefined ? "" : formatGuess(ask, guess);
+    return guessText === "" ? [] : [guessText];
   });
 }
 
@@ -76,23 +76,23 @@ function blurActiveElement(): void {
 export type ResumePoint = Parameters<typeof resumeLessonProgress>[1] &
   Partial<Pick<LessonProgress, "plan" | "isChanged">>;
 
-/** Marks `lesson` as loading until `open` finishes or the user opens another lesson. */
+/** Marks `lesson` as loading until `load` finishes or the user opens another lesson. */
 async function withLoadingState(
   { store }: AppServices,
   scenario: LoadedScenario,
-  open: () => Promise<void>,
+  load: () => Promise<void>,
 ): Promise<void> {
   store.getState().lessonLoadStarted(scenario);
   try {
-    await open();
+    await load();
   } finally {
     store.getState().lessonLoadEnded(scenario);
   }
 }
 
-/** Saves the current run and opens a lesson in its place. `left` is the progress to resume from. */
-export function playLesson(services: AppServices, scenario: LoadedScenario, left?: ResumePoint): Promise<void> {
-  return withLoadingState(services, scenario, () => loadAndPlay(services, scenario, left));
+/** Saves the current run and opens a lesson in its place. `resume` is the progress to resume from. */
+export function playLesson(services: AppServices, scenario: LoadedScenario, resume?: ResumePoint): Promise<void> {
+  return withLoadingState(services, scenario, () => loadAndPlay(services, scenario, resume));
 }
 
 /** A distinct name keeps a side run separate from its lesson in links and vote counts. */
@@ -104,13 +104,13 @@ export function isReplayLoading({ loadingScenario }: ViewState): boolean {
   return loadingScenario?.name.endsWith(SIDE_RUN_SUFFIX) === true;
 }
 
-/** Shows progress while `open` prepares a variant of the lesson's run. Further calls are ignored meanwhile. */
-export async function prepareReplay(services: AppServices, open: () => Promise<void>): Promise<void> {
+/** Shows progress while `load` prepares a variant of the lesson's run. Further calls are ignored meanwhile. */
+export async function prepareReplay(services: AppServices, load: () => Promise<void>): Promise<void> {
   const { scenario } = services.store.getState();
   if (!hasScenes(scenario) || isLessonLoading(services.store.getState())) return;
   // A lesson counts as loading only while its chapter is another object than the open chapter.
   const replay = { ...scenario, name: scenario.name + SIDE_RUN_SUFFIX, lesson: { ...scenario.lesson } };
-  await withLoadingState(services, replay, open);
+  await withLoadingState(services, replay, load);
 }
 
 /** Plays a variant of the lesson's run from time `at`. Its last scene returns to the current step. */
@@ -120,47 +120,49 @@ export async function playSideRun(
   at: Micros,
 ): Promise<void> {
   const { scenario } = services.store.getState();
-  const left = selectLessonProgress(services.store.getState());
-  if (scenario === undefined || left === undefined) return;
-  const lesson = { facts: { ...left.lesson.facts, another: undefined }, scenes, until };
+  const progress = selectLessonProgress(services.store.getState());
+  if (scenario === undefined || progress === undefined) return;
+  const lesson = { facts: { ...progress.lesson.facts, another: undefined }, scenes, until };
   await playLesson(services, {
     ...scenario,
     name: scenario.name + SIDE_RUN_SUFFIX,
     inputs,
     at,
     lesson,
-    suspendedLesson: { scenario, progress: left },
+    suspendedLesson: { scenario, progress },
   });
 }
 
 async function loadAndPlay(
   services: AppServices,
   scenario: LoadedScenario,
-  left: ResumePoint | undefined,
+  resume: ResumePoint | undefined,
 ): Promise<void> {
   const { lesson, inputs } = scenario;
   if (lesson === undefined) return await startLesson(services, scenario);
   // Reuse the cached answers if they belong to the unchanged run, so that returning is instant.
-  const known = left?.isChanged === false && left.plan?.length === lesson.scenes.length ? left.plan : undefined;
-  const plan = known ?? (await notifyOnError(services, () => services.planScenes(inputs, lesson.scenes, lesson.until)));
+  const savedPlan =
+    resume?.isChanged === false && resume.plan?.length === lesson.scenes.length ? resume.plan : undefined;
+  const plan =
+    savedPlan ?? (await notifyOnError(services, () => services.planScenes(inputs, lesson.scenes, lesson.until)));
   if (plan === undefined) return;
   await startLesson(services, scenario);
   if (services.store.getState().scenario?.lesson !== lesson) return;
   blurActiveElement();
   services.store.getState().clearTemporaryNotice();
-  await continueFrom(services, createLessonProgress(lesson, plan), left);
+  await continueFrom(services, createLessonProgress(lesson, plan), resume);
 }
 
 /** Moves to the scene where the user left off, or to the first scene. */
 async function continueFrom(
   services: AppServices,
-  begun: LessonProgress,
-  left: ResumePoint | undefined,
+  initial: LessonProgress,
+  resume: ResumePoint | undefined,
 ): Promise<void> {
-  const progress = left === undefined ? begun : resumeLessonProgress(begun, left);
+  const progress = resume === undefined ? initial : resumeLessonProgress(initial, resume);
   await notifyOnError(services, async () => {
     // Move the run first, or the step would show metrics from time zero. A finished lesson stays at its last stop.
-    if (left !== undefined) await moveRun(services, progress.step === "over" ? previousScene(progress) : progress);
+    if (resume !== undefined) await moveRun(services, progress.step === "over" ? previousScene(progress) : progress);
     if (services.store.getState().scenario?.lesson === progress.lesson) await showStep(services, progress);
   });
 }
@@ -168,22 +170,22 @@ async function continueFrom(
 /** Computes the answers for the current run, including the user's changes. */
 async function planCurrentRun(
   { session, planScenes }: AppServices,
-  { lesson, inputs: own }: LoadedLesson,
+  { lesson, inputs: lessonInputs }: LoadedLesson,
   abortSignal?: AbortSignal,
 ) {
   const { inputs, at } = await session.inputs();
   const plan = await planScenes(inputs, lesson.scenes, lesson.until, abortSignal);
-  return { plan, isChanged: inputsDigest(inputs) !== inputsDigest(own), at };
+  return { plan, isChanged: inputsDigest(inputs) !== inputsDigest(lessonInputs), at };
 }
 
-/** Resumes a lesson whose run is already open. Without `left`, it starts from the first scene. */
-export function resumeOpenLesson(services: AppServices, scenario: LoadedLesson, left?: ResumePoint): Promise<void> {
+/** Resumes a lesson whose run is already open. Without `resume`, it starts from the first scene. */
+export function resumeOpenLesson(services: AppServices, scenario: LoadedLesson, resume?: ResumePoint): Promise<void> {
   const { store } = services;
   store.getState().openScenario(scenario);
   return withLoadingState(services, scenario, async () => {
     const { plan, isChanged } = await planCurrentRun(services, scenario);
     if (store.getState().scenario === scenario)
-      await continueFrom(services, { ...createLessonProgress(scenario.lesson, plan), isChanged }, left);
+      await continueFrom(services, { ...createLessonProgress(scenario.lesson, plan), isChanged }, resume);
   });
 }
 
@@ -196,9 +198,9 @@ async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal)
   // A further change starts another computation, which makes this one obsolete.
   const isNewest = () => store.getState().undoRuns === undoRuns && store.getState().scenario === scenario;
   try {
-    const { at, ...found } = await planCurrentRun(services, scenario, abortSignal);
+    const { at, ...planned } = await planCurrentRun(services, scenario, abortSignal);
     const progress = selectLessonProgress(store.getState());
-    if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, found, at));
+    if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, planned, at));
   } catch (error) {
     if (!isNewest()) return;
     await session.hold(undefined);
@@ -287,15 +289,15 @@ export function answerLessonQuestion(services: AppServices, guess: Guess | undef
  */
 export function syncLessonWithRun(services: AppServices): () => void {
   const { store } = services;
-  let planning: AbortController | undefined;
+  let planAbort: AbortController | undefined;
   return store.subscribe((state, before) => {
     const progress = selectLessonProgress(state);
     if (progress === undefined) return;
     // Every change to a run is undoable, so watching the undo stack detects them all.
     if (state.undoRuns !== before.undoRuns && selectLessonProgress(before)?.lesson === progress.lesson) {
-      planning?.abort();
-      planning = new AbortController();
-      const { signal } = planning;
+      planAbort?.abort();
+      planAbort = new AbortController();
+      const { signal } = planAbort;
       void notifyOnError(services, () => recomputeAnswers(services, signal));
     }
     if (!isPlayingToStop(progress) || state.preview !== undefined) return;

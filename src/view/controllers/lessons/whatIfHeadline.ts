@@ -8,12 +8,13 @@ import { getSelectedOutcome, previewKey, type WhatIfState } from "../../store/le
  */
 export function describeWhatIfResult(whatIf: WhatIfState): { readonly title: string; readonly more: string } {
   const { question, chosen, before = chosen, start, outcomes } = whatIf;
-  const [now, was] = [getSelectedOutcome(whatIf), outcomes[previewKey(whatIf, before)]];
-  if (now === undefined) return { title: formatWhatIfQuestion(question, chosen), more: "Computing the run…" };
-  const title = formatWhatIfResult(question, now.values, was?.values);
+  const [selected, baseline] = [getSelectedOutcome(whatIf), outcomes[previewKey(whatIf, before)]];
+  if (selected === undefined) return { title: formatWhatIfQuestion(question, chosen), more: "Computing the run…" };
+  const title = formatWhatIfResult(question, selected.values, baseline?.values);
   const isOwn = chosen.join() === start.join();
   const run = isOwn ? "Original settings." : "Replayed with your settings.";
-  const isSame = was !== undefined && was !== now && title === formatWhatIfResult(question, now.values);
+  const isSame =
+    baseline !== undefined && baseline !== selected && title === formatWhatIfResult(question, selected.values);
   // Prevent line breaks between a number and its unit, and inside "(was …)".
   return {
     title: title.replaceAll(/(?<=\(was) | (?=m?s\b)/g, "\u00a0"),

@@ -29,7 +29,7 @@ export interface WhatIfOffer {
   readonly until: SceneTime;
   readonly end: Micros;
   /** The run with the values of `choice`, made from the inputs of the open run. */
-  readonly inputsOf: (open: RunInputs, choice: WhatIfChoice) => RunInputs;
+  readonly inputsOf: (inputs: RunInputs, choice: WhatIfChoice) => RunInputs;
 }
 
 let offers = 0;
@@ -38,8 +38,8 @@ let offers = 0;
 function pickNextChoice(whatIf: WhatIfState): WhatIfChoice | undefined {
   const { question, chosen, start, before = start, outcomes } = whatIf;
   const distance = (choice: WhatIfChoice) =>
-    choice.reduce((sum, place, at) => sum + Math.abs(place - (chosen[at] ?? 0)), 0);
-  const nearest = listCombinations(question.numbers).toSorted((one, other) => distance(one) - distance(other));
+    choice.reduce((sum, valueIndex, index) => sum + Math.abs(valueIndex - (chosen[index] ?? 0)), 0);
+  const nearest = listCombinations(question.numbers).toSorted((a, b) => distance(a) - distance(b));
   return [before, chosen, ...nearest].find((choice) => outcomes[previewKey(whatIf, choice)] === undefined);
 }
 
@@ -59,7 +59,7 @@ async function computeRuns(
   abortSignal: AbortSignal,
 ): Promise<void> {
   const { session, store, planMany } = services;
-  const { inputs: open } = await session.inputs();
+  const { inputs: current } = await session.inputs();
   const scenes = measuringScenes(offer.question, offer.from, offer.until);
   const next = () => {
     const { whatIf } = store.getState();
@@ -67,7 +67,7 @@ async function computeRuns(
   };
   const work = async (plan: PlanScenes) => {
     for (let choice = next(); choice !== undefined; choice = next()) {
-      const [key, inputs] = [previewKey({ id }, choice), offer.inputsOf(open, choice)];
+      const [key, inputs] = [previewKey({ id }, choice), offer.inputsOf(current, choice)];
       // A run whose outcome never comes is shown at its end, without results.
       const { at = offer.end, provided: values = [] } = (await plan(inputs, scenes, offer.end)).at(-1) ?? {};
       const span = offer.question.picture === "messages" ? spanFor(inputs, offer.from, at) : undefined;
@@ -77,7 +77,7 @@ async function computeRuns(
     }
   };
   try {
-    if (!abortSignal.aborted) await planMany(open.config.workload.dataset, work, abortSignal);
+    if (!abortSignal.aborted) await planMany(current.config.workload.dataset, work, abortSignal);
   } catch (error) {
     if (abortSignal.aborted) return;
     // Remove the controls, because their results will never arrive.
@@ -92,39 +92,39 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
   const { question, suggested } = offer;
   const start = initialCombination(question.numbers);
   let id = 0;
-  let computing: AbortController | undefined;
+  let computeAbort: AbortController | undefined;
   const begin = (whatIf: Omit<WhatIfState, "id" | "outcomes">) => {
-    computing?.abort();
-    computing = new AbortController();
-    const { signal } = computing;
+    computeAbort?.abort();
+    computeAbort = new AbortController();
+    const { signal } = computeAbort;
     offers += 1;
     id = offers;
     store.getState().offerWhatIf({ ...whatIf, id, outcomes: {} });
     void notifyOnError(services, () => computeRuns(services, offer, id, signal));
   };
   begin({ question, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
-  let shown: string | undefined;
-  const show = async (key: string | undefined) => {
-    shown = key;
+  let shownKey: string | undefined;
+  const showPreview = async (key: string | undefined) => {
+    shownKey = key;
     const isKept = await session.showPreview(key);
     const { whatIf } = store.getState();
     // The session discards its previews whenever a run is opened, for example by undo.
-    if (!isKept && shown === key && whatIf?.id === id) begin(whatIf);
+    if (!isKept && shownKey === key && whatIf?.id === id) begin(whatIf);
   };
   const stop = store.subscribe((_, before) => {
     // An earlier listener may have changed the state again.
     const { whatIf, preview, resetWhatIf } = store.getState();
     // The session closed the preview because the user seeked in or changed the real run.
-    if (preview === undefined && before.preview !== undefined && shown !== undefined) {
-      shown = undefined;
+    if (preview === undefined && before.preview !== undefined && shownKey !== undefined) {
+      shownKey = undefined;
       return resetWhatIf();
     }
     const isComputed = getSelectedOutcome(whatIf) !== undefined;
-    const wanted = whatIf?.before && (isComputed ? previewKey(whatIf, whatIf.chosen) : shown);
-    if (wanted !== shown) void notifyOnError(services, () => show(wanted));
+    const wantedKey = whatIf?.before && (isComputed ? previewKey(whatIf, whatIf.chosen) : shownKey);
+    if (wantedKey !== shownKey) void notifyOnError(services, () => showPreview(wantedKey));
   });
   return () => {
-    computing?.abort();
+    computeAbort?.abort();
     store.getState().withdrawWhatIf(id);
     stop();
   };

@@ -80,8 +80,8 @@ function createChangeItem(
   change: VoterChange,
 ): MembershipMenuItem {
   const { config, replicas } = facts;
-  const crowded = step.action.kind === "give" ? replicaLimitError(replicas, step.action.commands[0]) : undefined;
-  return createItem(id, step, crowded ?? (config && describeMembershipImpact(config.cluster, facts, change)));
+  const limitError = step.action.kind === "give" ? replicaLimitError(replicas, step.action.commands[0]) : undefined;
+  return createItem(id, step, limitError ?? (config && describeMembershipImpact(config.cluster, facts, change)));
 }
 
 /**
@@ -96,8 +96,8 @@ export function buildReplicaMembershipItems(
   const { replicaId: id, alive, role } = replica;
   const voters = filterVoters(replicas);
   const rules = quorumRulesAmong(config.cluster, listReplicaIds(voters));
-  const canElect = meetsQuorum(rules.electionQuorum(), listReplicaIds(voters.filter((one) => one.alive)));
-  const forcing =
+  const canElect = meetsQuorum(rules.electionQuorum(), listReplicaIds(voters.filter((voter) => voter.alive)));
+  const forceItems =
     alive && isVotingMember(replica) && !canElect && selectSupports(facts, "forceNewCluster")
       ? [
           createItem(
@@ -107,38 +107,40 @@ export function buildReplicaMembershipItems(
           ),
         ]
       : [];
-  const order = group?.orders.find((one) => one.kind === "members" && [...one.joining, ...one.leaving].includes(id));
-  if (order !== undefined) {
-    const isFinal = order.kind === "members" && order.leaving.includes(id) && !isVotingMember(replica);
+  const request = group?.orders.find(
+    (entry) => entry.kind === "members" && [...entry.joining, ...entry.leaving].includes(id),
+  );
+  if (request !== undefined) {
+    const isFinal = request.kind === "members" && request.leaving.includes(id) && !isVotingMember(replica);
     return isFinal
       ? []
       : [
-          ...forcing,
+          ...forceItems,
           createItem(
             "callOff",
-            { ...createCancelButton(order.number), label: "Cancel change" },
-            `Cancels the request to ${describeRequestGoal(order)}.`,
+            { ...createCancelButton(request.number), label: "Cancel change" },
+            `Cancels the request to ${describeRequestGoal(request)}.`,
           ),
         ];
   }
   if (!isVotingMember(replica)) return [];
   const replace = createChangeItem(facts, "replace", createReplaceButton(id), { joining: 1, leaving: [id] });
-  const changes = group?.orders.filter((one) => one.kind === "members") ?? [];
-  const planned = [...voters.map((one) => one.replicaId), ...changes.flatMap(({ joining }) => joining)];
-  const isLast = planned.every((other) => other === id || changes.some(({ leaving }) => leaving.includes(other)));
+  const changes = group?.orders.filter((entry) => entry.kind === "members") ?? [];
+  const planned = [...voters.map((voter) => voter.replicaId), ...changes.flatMap(({ joining }) => joining)];
+  const isLast = planned.every((voter) => voter === id || changes.some(({ leaving }) => leaving.includes(voter)));
   if (isLast) return [replace];
   const remove = createChangeItem(facts, "remove", createRemoveButton(id), { joining: 0, leaving: [id] });
   // With a controller, a leaving leader always transfers its leadership first.
-  if (!alive || role !== "leader" || hasController(config.cluster)) return [...forcing, replace, remove];
-  const handing = createMembershipButton("Transfer leadership and remove", {
+  if (!alive || role !== "leader" || hasController(config.cluster)) return [...forceItems, replace, remove];
+  const transferButton = createMembershipButton("Transfer leadership and remove", {
     kind: "removeReplica",
     replicaId: id,
     handOver: true,
   });
   return [
-    ...forcing,
+    ...forceItems,
     replace,
-    createItem("handOverRemove", handing, remove.note),
+    createItem("handOverRemove", transferButton, remove.note),
     { ...remove, note: `${remove.note} Writes stop during an election.` },
   ];
 }
@@ -154,41 +156,45 @@ export function createRollingRestart(
 export function buildClusterMembershipItems(facts: MembershipMenuState): readonly MembershipMenuItem[] {
   const { config } = facts;
   if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
-  const restarting = createRealTimeButton("Rolling restart", createRollingRestart(config.cluster));
+  const restartButton = createRealTimeButton("Rolling restart", createRollingRestart(config.cluster));
   return [
     createChangeItem(facts, "add", createMembershipButton("Add a replica", { kind: "addReplica" }), {
       joining: 1,
       leaving: [],
     }),
-    createItem("restartAll", restarting, describeRestartImpact(config.cluster, facts)),
+    createItem("restartAll", restartButton, describeRestartImpact(config.cluster, facts)),
   ];
 }
 
 /**
- * Builds the item that resizes the cluster to `count` voters. `given` is the number of replica ids used so far. Crashed
- * replicas are removed first, then the newest, and the leader last.
+ * Builds the item that resizes the cluster to `count` voters. `lastId` is the number of replica ids used so far.
+ * Crashed replicas are removed first, then the newest, and the leader last.
  */
 export function buildResizeItem(
   facts: MembershipMenuState,
   count: number,
-  given: number,
+  lastId: number,
 ): MembershipMenuItem | undefined {
   const voters = filterVoters(facts.replicas);
   if (!selectSupports(facts, "manualMembership") || count === voters.length || (facts.group?.orders.length ?? 0) > 0)
     return undefined;
   const rank = ({ alive, role }: ReplicaSummary) => (!alive ? 2 : role === "leader" ? 0 : 1);
-  const inTurn = voters.toSorted((a, b) => rank(a) - rank(b) || a.replicaId - b.replicaId).map((one) => one.replicaId);
-  const fresh = Array.from({ length: Math.max(0, count - voters.length) }, (_, at) => replicaId(given + at + 1));
-  const rising = (ids: readonly ReplicaId[]) => ids.toSorted((a, b) => a - b);
-  const leaving = rising(inTurn.slice(count));
+  const ranked = voters
+    .toSorted((a, b) => rank(a) - rank(b) || a.replicaId - b.replicaId)
+    .map((voter) => voter.replicaId);
+  const newIds = Array.from({ length: Math.max(0, count - voters.length) }, (_, index) =>
+    replicaId(lastId + index + 1),
+  );
+  const ascending = (ids: readonly ReplicaId[]) => ids.toSorted((a, b) => a - b);
+  const leaving = ascending(ranked.slice(count));
   const step = createMembershipButton("From now on", {
     kind: "changeMembers",
-    voters: rising([...inTurn.slice(0, count), ...fresh]),
+    voters: ascending([...ranked.slice(0, count), ...newIds]),
   });
-  const entry = createChangeItem(facts, "resize", step, { joining: fresh.length, leaving });
-  const [who, verb] = fresh.length > 0 ? [fresh, "join"] : [leaving, "leave"];
+  const entry = createChangeItem(facts, "resize", step, { joining: newIds.length, leaving });
+  const [affected, verb] = newIds.length > 0 ? [newIds, "join"] : [leaving, "leave"];
   return {
     ...entry,
-    note: `${formatNames(who)} ${verb}${who.length === 1 ? "s" : ""} while this run continues. ${entry.note}`,
+    note: `${formatNames(affected)} ${verb}${affected.length === 1 ? "s" : ""} while this run continues. ${entry.note}`,
   };
 }

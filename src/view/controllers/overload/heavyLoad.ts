@@ -20,10 +20,12 @@ const QUORUM_UTILISATION = 0.4;
 const OPENS_AT = seconds(4);
 
 function chooseSearchRate({ readPolicy, replicaCount }: ClusterConfig): number {
-  const serving = onlyLeaderAnswers(readPolicy) ? 1 : replicaCount;
-  const busy =
-    readPolicy === "quorum" ? QUORUM_UTILISATION : Math.max(serving * MIN_UTILISATION, serving - SPARE_REPLICAS);
-  return Math.round((busy * 1_000) / SEARCH_TIME_MS);
+  const readerCount = onlyLeaderAnswers(readPolicy) ? 1 : replicaCount;
+  const utilisation =
+    readPolicy === "quorum"
+      ? QUORUM_UTILISATION
+      : Math.max(readerCount * MIN_UTILISATION, readerCount - SPARE_REPLICAS);
+  return Math.round((utilisation * 1_000) / SEARCH_TIME_MS);
 }
 
 function withHeavyLoad({ cluster, workload, ...config }: RunConfig): RunConfig {
@@ -56,9 +58,9 @@ function withHeavyLoad({ cluster, workload, ...config }: RunConfig): RunConfig {
 }
 
 export async function restartUnderHeavyLoad(services: AppServices): Promise<void> {
-  const own = configForNewRun(services.store.getState());
-  if (own === undefined) return;
-  const config = withHeavyLoad(own);
+  const current = configForNewRun(services.store.getState());
+  if (current === undefined) return;
+  const config = withHeavyLoad(current);
   await replaceRun(
     services,
     { inputs: createRunInputs(config), at: OPENS_AT, view: "load", playback: { rate: REAL_RATE, playing: true } },

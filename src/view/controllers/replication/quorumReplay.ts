@@ -33,17 +33,17 @@ function buildQuorumCommands(copies: number, { cluster }: RunInputs["config"]): 
  */
 export function withQuorumAtFault(inputs: RunInputs, at: Micros, copies: number): RunInputs | undefined {
   const { commands, config } = inputs;
-  const place = commands.findLastIndex((timed) => timed.at === at && isUserFault(timed));
-  const cause = commands[place];
+  const index = commands.findLastIndex((timed) => timed.at === at && isUserFault(timed));
+  const cause = commands[index];
   if (cause === undefined) return undefined;
   const settings = buildQuorumCommands(copies, config);
   return {
     ...inputs,
     commands: [
-      ...commands.slice(0, place),
+      ...commands.slice(0, index),
       ...settings.map((command) => ({ at, command })),
       cause,
-      ...commands.slice(place + 1).filter(({ script }) => script === true),
+      ...commands.slice(index + 1).filter(({ script }) => script === true),
     ],
   };
 }
@@ -55,9 +55,9 @@ export function withQuorumAtFault(inputs: RunInputs, at: Micros, copies: number)
 function withRetroactiveQuorum(inputs: RunInputs, at: Micros, copies: number): RunInputs {
   const { commands, config } = inputs;
   const isChoice = ({ command }: TimedCommand) => command.kind === "setMode" || command.kind === "setQuorum";
-  const place = commands.findLastIndex((timed) => timed.at <= at && isChoice(timed));
-  const settings = buildQuorumCommands(copies, config).map((command) => ({ at: commands[place]?.at ?? ZERO, command }));
-  return { ...inputs, commands: commands.toSpliced(place + 1, 0, ...settings) };
+  const index = commands.findLastIndex((timed) => timed.at <= at && isChoice(timed));
+  const settings = buildQuorumCommands(copies, config).map((command) => ({ at: commands[index]?.at ?? ZERO, command }));
+  return { ...inputs, commands: commands.toSpliced(index + 1, 0, ...settings) };
 }
 
 /** Longer runs are too expensive to recompute for every quorum size. */
@@ -75,15 +75,15 @@ export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer 
     return undefined;
   // Each preview would need its own copy of the imported vectors.
   if (isImportedDataset(config.workload.dataset)) return undefined;
-  const values = replicaIds(config.cluster.replicaCount).map((_, at) => at + 1);
+  const values = replicaIds(config.cluster.replicaCount).map((_, index) => index + 1);
   const question: WhatIfQuestion = {
     say: `What if it had waited for {copies} of ${values.length} replicas?`,
     numbers: [{ name: "copies", label: "Write quorum", unit: "", values, start }],
     after: "Writes lost: {lost}. Acknowledged: {saved}.",
     results: (["saved", "lost"] as const).map((of) => ({ name: of, measure: { of } })),
   };
-  const inputsOf = (open: RunInputs, [place = 0]: WhatIfChoice) =>
-    place + 1 === start ? open : withRetroactiveQuorum(open, cause, place + 1);
+  const inputsOf = (inputs: RunInputs, [valueIndex = 0]: WhatIfChoice) =>
+    valueIndex + 1 === start ? inputs : withRetroactiveQuorum(inputs, cause, valueIndex + 1);
   return { question, suggested: [defaultQuorumSize(values.length) - 1], from: ZERO, until: now, end: now, inputsOf };
 }
 
@@ -100,8 +100,8 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       name: `Replay with a quorum of ${copies}`,
       isReplay: true,
       rate,
-      says: (kept) =>
-        `Your later actions, such as healing, are not repeated. The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
+      says: (branch) =>
+        `Your later actions, such as healing, are not repeated. The earlier run is kept as “${branch}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
       afterwards: async () => {
         services.store.getState().recordModeSwitch(modeSwitch);
         await playInRealTime(services);

@@ -18,8 +18,8 @@ import type { AppServices } from "../services.ts";
 
 /** Sets the replication mode, replaying the run if the mode needs the other kind of cluster. */
 export async function setReplicationMode(services: AppServices, mode: ReplicationMode): Promise<void> {
-  const now = services.store.getState().config?.cluster.mode;
-  if (now !== undefined && changesClusterType(now, mode))
+  const current = services.store.getState().config?.cluster.mode;
+  if (current !== undefined && changesClusterType(current, mode))
     await afterPreview(services, () => replayInMode(services, mode));
   else await dispatchCommand(services, { kind: "setMode", mode });
 }
@@ -34,7 +34,7 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
       inputs: convertRunToMode(mode, inputs, now, feed),
       name: `${MODE_TITLES[mode]}, from the beginning`,
       isReplay: true,
-      says: (kept) => describeModeConversion(mode, kept, inputs),
+      says: (branch) => describeModeConversion(mode, branch, inputs),
       afterwards: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
     };
   });

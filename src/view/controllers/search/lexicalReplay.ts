@@ -23,15 +23,16 @@ function withBothEmbeddings(timed: TimedCommand): TimedCommand {
 }
 
 /** Embeds a search again lexically, from its text or its reference product. Returns undefined if it has neither. */
-function reembedSearch(search: Search, { config, commands }: RunInputs, byLetters: RunConfig): Search | undefined {
-  const written = commands.find(
+function reembedSearch(search: Search, { config, commands }: RunInputs, lexical: RunConfig): Search | undefined {
+  const write = commands.find(
     ({ command }) =>
       command.kind === "write" && command.draft.kind === "put" && deepEqual(command.draft.values, search.values),
   );
-  const own = written && withBothEmbeddings(written).command;
-  if (own?.kind === "write" && own.draft.kind === "put") return { ...search, values: own.draft.values };
-  const { vector: _, ...asked } = encodeSearchAction(search, config);
-  const steps = compileSearchAction(asked, byLetters);
+  const rewritten = write && withBothEmbeddings(write).command;
+  if (rewritten?.kind === "write" && rewritten.draft.kind === "put")
+    return { ...search, values: rewritten.draft.values };
+  const { vector: _, ...action } = encodeSearchAction(search, config);
+  const steps = compileSearchAction(action, lexical);
   return "key" in steps ? undefined : steps.find((step) => step.kind === "search");
 }
 
@@ -45,8 +46,8 @@ export function withLexicalEmbeddings(inputs: RunInputs): RunInputs {
     const { command } = timed;
     if (command.kind === "reembed") return [];
     if (command.kind !== "search") return [withBothEmbeddings(timed)];
-    const again = reembedSearch(command, inputs, config);
-    return again === undefined ? [] : [{ ...timed, command: again }];
+    const reembedded = reembedSearch(command, inputs, config);
+    return reembedded === undefined ? [] : [{ ...timed, command: reembedded }];
   });
   return { ...inputs, config, commands };
 }
@@ -59,8 +60,8 @@ function countSearches({ commands }: RunInputs): number {
  * Returns a notification suffix if {@link withLexicalEmbeddings} dropped any searches, and otherwise an empty string.
  */
 export function describeDroppedSearches(before: RunInputs, inputs: RunInputs): string {
-  const isWhole = countSearches(inputs) === countSearches(before);
-  return isWhole ? "" : " Searches whose text is no longer available were skipped.";
+  const keptAll = countSearches(inputs) === countSearches(before);
+  return keptAll ? "" : " Searches whose text is no longer available were skipped.";
 }
 
 export async function replayWithLexicalEmbeddings(services: AppServices): Promise<void> {
@@ -70,8 +71,8 @@ export async function replayWithLexicalEmbeddings(services: AppServices): Promis
       inputs,
       name: "By spelling, from the beginning",
       isReplay: true,
-      says: (kept: string) =>
-        `Products are now embedded by spelling. The earlier run is kept as “${kept}”.${describeDroppedSearches(before, inputs)}`,
+      says: (branch: string) =>
+        `Products are now embedded by spelling. The earlier run is kept as “${branch}”.${describeDroppedSearches(before, inputs)}`,
     };
   };
   await rewriteRun(services, retell, loadWordTable);

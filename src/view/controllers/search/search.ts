@@ -44,13 +44,12 @@ function findStoryClient(state: ViewState): ClientId | undefined {
 /** Returns the client whose replica is missing the most entries. Ties go to a follower's client. */
 function findStalestClient({ clients, replicas }: ViewState): ClientId | undefined {
   const leader = currentLeader(replicas)?.replicaId;
-  const behind = (home: ReplicaId) => {
+  const lagOf = (home: ReplicaId) => {
     const { lag = 0, lagEntries = 0 } = replicas.find(({ replicaId }) => replicaId === home) ?? {};
     return lag < MIN_NOTABLE_LAG ? 0 : lagEntries;
   };
   const [first] = clients.toSorted(
-    (one, other) =>
-      behind(other.home) - behind(one.home) || Number(one.home === leader) - Number(other.home === leader),
+    (a, b) => lagOf(b.home) - lagOf(a.home) || Number(a.home === leader) - Number(b.home === leader),
   );
   return first?.clientId;
 }
@@ -86,8 +85,7 @@ export async function setDefaultQuery(services: Services): Promise<void> {
   // The map would draw the results, which may answer a lesson's question.
   if (areResultsWithheld(store.getState())) return;
   const { dataset } = config.workload;
-  const setExample = (example: SearchQuery): void =>
-    services.store.getState().chooseQuery({ ...example, isExample: true });
+  const setExample = (example: SearchQuery): void => store.getState().chooseQuery({ ...example, isExample: true });
   if (isImportedDataset(dataset)) {
     const [first] = isDatasetInMemory(dataset) ? getLoadedDataset(dataset).items : [];
     const draft = first?.drafts[0];
@@ -95,9 +93,9 @@ export async function setDefaultQuery(services: Services): Promise<void> {
     setExample(createVectorQuery({ id: first.id, payload: draft.payload, values: draft.embedding }));
     return;
   }
-  const suggested = getExampleQueries(dataset);
-  const words = suggested[1] ?? suggested[0];
-  if (words !== undefined) await embedTextQuery(config.workload, words, setExample);
+  const examples = getExampleQueries(dataset);
+  const text = examples[1] ?? examples[0];
+  if (text !== undefined) await embedTextQuery(config.workload, text, setExample);
 }
 
 /** Previews the answer that the client would get. */
@@ -109,14 +107,14 @@ export async function previewClient(services: Services, clientId: ClientId): Pro
 /** Previews the search of the client that reads from the replica, or else that replica's own data. */
 export function previewReplica(services: AppServices, replicaId: ReplicaId): void {
   const state = services.store.getState();
-  const beside = state.clients.find(
+  const localClient = state.clients.find(
     ({ clientId, home }) => home === replicaId && isConnected(state.cuts, clientId, home),
   );
-  const clientId = beside?.clientId ?? state.clients[0]?.clientId;
+  const clientId = localClient?.clientId ?? state.clients[0]?.clientId;
   // A client soon takes its searches from a slow replica to another one.
-  const isAvoided = state.replicas.some((one) => one.replicaId === replicaId && isSlow(one));
+  const isAvoided = state.replicas.some((replica) => replica.replicaId === replicaId && isSlow(replica));
   const { latest } = services.frames;
-  const isAnswering = beside && latest && predictRead(latest, beside.clientId).replicaId === replicaId;
+  const isAnswering = localClient && latest && predictRead(latest, localClient.clientId).replicaId === replicaId;
   const isOwn = isAnswering && state.config?.cluster.readPolicy === "any" && !isAvoided && state.sharded === undefined;
   state.showSearch({ clientId, replicaId: isOwn ? undefined : replicaId });
 }
@@ -134,9 +132,9 @@ export async function openSearch(services: Services, page: SearchPanelState["pag
 /** Sets the query to the product whose write was acknowledged in event `sequence`. */
 export function setQueryToWrite(services: Services, sequence: number): void {
   const { feed } = services.store.getState();
-  const saved = feed.find((event) => event.sequence === sequence)?.fact;
-  if (saved?.kind !== "writeAcknowledged" || saved.operation.kind !== "put") return;
-  const { id, payload, embedding } = saved.operation;
+  const ack = feed.find((event) => event.sequence === sequence)?.fact;
+  if (ack?.kind !== "writeAcknowledged" || ack.operation.kind !== "put") return;
+  const { id, payload, embedding } = ack.operation;
   services.store.getState().chooseQuery(createVectorQuery({ id, payload, values: embedding.values }));
 }
 
@@ -144,7 +142,7 @@ export function setQueryToWrite(services: Services, sequence: number): void {
 export async function searchOnReplica(services: AppServices, replicaId: ReplicaId): Promise<void> {
   const state = services.store.getState();
   const { config, query, replicas } = state;
-  const replica = replicas.find((one) => one.replicaId === replicaId);
+  const replica = replicas.find((candidate) => candidate.replicaId === replicaId);
   const isTyped = query.text !== "" && query.isExample !== true && query.itemId === undefined;
   const write = config && replica && findBackloggedWrite(createStoryContext(state, config), replica);
   if (write !== undefined && !isTyped && !isLessonOpen(state)) setQueryToWrite(services, write);
@@ -179,7 +177,9 @@ export async function sendSearch(services: AppServices): Promise<void> {
 export async function showSentSearch(services: AppServices, search: UserSearch): Promise<void> {
   const { clientId, askedAt: at, requestId } = search;
   const { searches, query: visible, notify } = services.store.getState();
-  const laterCount = searches.filter((one) => one.clientId === clientId && one.askedAt === at).indexOf(search);
+  const laterCount = searches
+    .filter((candidate) => candidate.clientId === clientId && candidate.askedAt === at)
+    .indexOf(search);
   const { inputs } = await services.session.inputs();
   const command = inputs.commands
     .flatMap(({ command, at: sentAt }) =>

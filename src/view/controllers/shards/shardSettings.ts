@@ -39,19 +39,19 @@ async function replayConverted(
   nameOf: (shards: ShardsConfig | undefined) => string,
 ): Promise<void> {
   await rewriteRun(services, (before, now) => {
-    const locked = whyShardingIsLocked(services.store.getState());
-    if (locked !== undefined) return locked;
+    const lockReason = whyShardingIsLocked(services.store.getState());
+    if (lockReason !== undefined) return lockReason;
     const inputs = convert(before, now);
     if (typeof inputs === "string") return inputs;
     const name = nameOf(inputs.config.shards);
-    const why = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
-    const story = why === undefined ? "the same events were replayed." : `a new run has started. ${why}`;
+    const blocker = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
+    const outcome = blocker === undefined ? "the same events were replayed." : `a new run has started. ${blocker}`;
     const dropped = findOverloadOption(before.config) ? " Retries and load balancing do not apply to shards." : "";
     return {
       inputs,
       name: `${name}, from the beginning`,
       isReplay: true,
-      says: (kept) => `${name}: ${story}${dropped} The earlier run is kept as “${kept}”.`,
+      says: (branch) => `${name}: ${outcome}${dropped} The earlier run is kept as “${branch}”.`,
       // The earlier modes' results describe another cluster.
       afterwards: async () => services.store.getState().recordModeSwitch(undefined),
     };

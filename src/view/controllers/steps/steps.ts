@@ -37,13 +37,13 @@ export async function takeStep(
   const { store, session } = services;
   const scope = selectScope(store.getState(), subject);
   if (scope === undefined || waitingSteps >= MAX_WAITING_STEPS) return;
-  const held = direction === "next" ? getLessonPauseReason(store.getState()) : undefined;
-  if (held !== undefined) return store.getState().notify(held);
+  const pauseReason = direction === "next" ? getLessonPauseReason(store.getState()) : undefined;
+  if (pauseReason !== undefined) return store.getState().notify(pauseReason);
   store.getState().leaveViolation();
-  const known = interruptions;
+  const countAtStart = interruptions;
   const step = async (): Promise<void> => {
     waitingSteps -= 1;
-    if (known === interruptions && (await session.seekStep(direction, scope)) === "given up") interruptions += 1;
+    if (countAtStart === interruptions && (await session.seekStep(direction, scope)) === "given up") interruptions += 1;
   };
   waitingSteps += 1;
   await notifyOnError(services, () => steps.take(step));

@@ -103,29 +103,29 @@ export async function stepBack({ session, store }: AppServices): Promise<void> {
 }
 
 /** Seeks to a key event and describes it in a notification. */
-async function seekToKeyEvent(services: AppServices, turn: ClusterEvent): Promise<void> {
+async function seekToKeyEvent(services: AppServices, event: ClusterEvent): Promise<void> {
   const { store } = services;
-  const { at, sequence } = turn;
+  const { at, sequence } = event;
   const isOverview = isShardOverview(store.getState());
   // The overview's marks are commands to the whole cluster, which have no sequence number.
   await seekTo(services, isOverview ? at : { shard: getShownShard(store.getState()), at, sequence });
-  const words = describeEvent(turn, getEventContext(store.getState()));
-  const told = isOverview ? describeShardedKeyEvent(at, words, store.getState()) : words;
-  store.getState().notify(`${formatClock(at)}: ${told}.`);
+  const text = describeEvent(event, getEventContext(store.getState()));
+  const message = isOverview ? describeShardedKeyEvent(at, text, store.getState()) : text;
+  store.getState().notify(`${formatClock(at)}: ${message}.`);
 }
 
 /** Seeks to the previous key event, or to the start of the run. */
 export async function seekToPreviousKeyEvent(services: AppServices): Promise<void> {
-  const turn = findPreviousKeyEvent(services.store.getState(), getPlayhead(services).now);
-  await (turn === undefined ? seekTo(services, ZERO) : seekToKeyEvent(services, turn));
+  const event = findPreviousKeyEvent(services.store.getState(), getPlayhead(services).now);
+  await (event === undefined ? seekTo(services, ZERO) : seekToKeyEvent(services, event));
 }
 
 /** Seeks to the next key event, simulating ahead if none is known yet. */
 export async function seekToNextKeyEvent(services: AppServices): Promise<void> {
   const { store } = services;
-  const turn = findNextKeyEvent(store.getState(), getPlayhead(services).now);
-  if (turn === undefined) return await runToNextEvent(services, "turn");
-  await seekToKeyEvent(services, turn);
+  const event = findNextKeyEvent(store.getState(), getPlayhead(services).now);
+  if (event === undefined) return await runToNextEvent(services, "turn");
+  await seekToKeyEvent(services, event);
 }
 
 /** For each kind of event that the user can skip to: its menu label, and the message shown if none occurs. */
@@ -140,18 +140,18 @@ export const SEEK_TARGET_LABELS: Readonly<Record<SeekableEvent, { readonly name:
 };
 
 /** Continues the run to the next event of this kind. If none happens within the horizon, the playhead stays. */
-export async function runToNextEvent(services: AppServices, what: SeekableEvent): Promise<void> {
+export async function runToNextEvent(services: AppServices, target: SeekableEvent): Promise<void> {
   const { store, session } = services;
   const state = store.getState();
   const { playing, isPresenting, travelled } = state;
-  const held = getLessonPauseReason(state);
-  if (held !== undefined) return state.notify(held);
+  const pauseReason = getLessonPauseReason(state);
+  if (pauseReason !== undefined) return state.notify(pauseReason);
   const horizon = isPresenting && travelled.scriptEnd === undefined ? MAX_CLASS_LOOKAHEAD : MAX_LOOKAHEAD;
   const until = after(getPlayhead(services).now, horizon);
   state.dismissNotice();
-  const found: SeekResult | undefined = await notifyOnError(services, () => session.seekNext(what, until));
-  if (found !== "nothing") return;
-  store.getState().notify(`${SEEK_TARGET_LABELS[what].none} up to ${formatClock(until)}.`);
+  const result: SeekResult | undefined = await notifyOnError(services, () => session.seekNext(target, until));
+  if (result !== "nothing") return;
+  store.getState().notify(`${SEEK_TARGET_LABELS[target].none} up to ${formatClock(until)}.`);
   // A class would see a run that has stopped for no reason.
   if (playing && isPresenting) await session.play();
 }

@@ -14,30 +14,39 @@ export interface ControllerPlacement {
 const SPREAD_MEMBERS = 3;
 
 const SEPARATE: ControllerPlacement = { value: "separate", label: "on separate machines", options: {} };
-const SHARED: ControllerPlacement = { value: "shared", label: "on the data machines", options: { members: "shared" } };
+const SHARED_PLACEMENT: ControllerPlacement = {
+  value: "shared",
+  label: "on the data machines",
+  options: { members: "shared" },
+};
 
 function placeInZone(region: string): ControllerPlacement {
   return { value: `zone:${region}`, label: `in zone “${region}”`, options: { region } };
 }
 
 function spreadOver(zones: readonly string[]): ControllerPlacement {
-  const members = Array.from({ length: SPREAD_MEMBERS }, (_, at) => ({ zone: zones[at % zones.length] }));
+  const members = Array.from({ length: SPREAD_MEMBERS }, (_, index) => ({ zone: zones[index % zones.length] }));
   return { value: "spread", label: "spread over the zones", options: { members } };
 }
 
 /** The controller's own placement, which `listPlacements` always offers. */
 export function findPlacement({ members, region }: ControllerConfig, zones: readonly string[]): ControllerPlacement {
   if (members === undefined) return region === undefined ? SEPARATE : placeInZone(region);
-  if (members === "shared") return SHARED;
+  if (members === "shared") return SHARED_PLACEMENT;
   const spread = spreadOver(zones);
   if (zones.length > 1 && deepEqual(members, spread.options.members)) return spread;
   return { value: "listed", label: "as the scenario lists", options: { members } };
 }
 
 export function listPlacements(controller: ControllerConfig, zones: readonly string[]): readonly ControllerPlacement[] {
-  const usual = [SEPARATE, SHARED, ...zones.map(placeInZone), ...(zones.length > 1 ? [spreadOver(zones)] : [])];
-  const own = findPlacement(controller, zones);
-  return usual.some(({ value }) => value === own.value) ? usual : [...usual, own];
+  const usual = [
+    SEPARATE,
+    SHARED_PLACEMENT,
+    ...zones.map(placeInZone),
+    ...(zones.length > 1 ? [spreadOver(zones)] : []),
+  ];
+  const current = findPlacement(controller, zones);
+  return usual.some(({ value }) => value === current.value) ? usual : [...usual, current];
 }
 
 /** `firstMember` belongs to the former members, so it stays only if they do. */
@@ -45,8 +54,8 @@ export function moveController(
   controller: ControllerConfig,
   options: ControllerPlacement["options"],
 ): ControllerConfig {
-  const { region, members, firstMember: _, ...others } = controller;
-  return region === options.region && deepEqual(members, options.members) ? controller : { ...others, ...options };
+  const { region, members, firstMember: _, ...settings } = controller;
+  return region === options.region && deepEqual(members, options.members) ? controller : { ...settings, ...options };
 }
 
 /** New members have the latencies of their machines and zones, which settings of the controller's links would override. */

@@ -25,11 +25,11 @@ export function describeControllerFault(fault: ControllerFault): string {
 }
 
 export function explainLostMajority(group: ControllerGroupView): string {
-  const united = countUnitedMembers(group);
-  if (united === 0) return "No member of the controller can vote.";
+  const unitedCount = countUnitedMembers(group);
+  if (unitedCount === 0) return "No member of the controller can vote.";
   // Members that reach no data machine may be separated from each other without the view showing it.
-  if (united >= group.needed) return "No member of the controller reaches a majority.";
-  return `${united} of ${group.members.length} controller members is not a majority.`;
+  if (unitedCount >= group.needed) return "No member of the controller reaches a majority.";
+  return `${unitedCount} of ${group.members.length} controller members is not a majority.`;
 }
 
 /** A member on a data machine has that machine's name, and any other member its number. */
@@ -45,7 +45,7 @@ export function roleOfMember(
   { members, leader, election }: ControllerGroupView,
   { address, status }: MemberView,
 ): MemberRole {
-  const seat = members.find((one) => one.address === (leader ?? election?.successor));
+  const seat = members.find((member) => member.address === (leader ?? election?.successor));
   if (status !== "up" || (isReplica(address) && seat?.reaches.includes(address) === false)) return "away";
   return address === leader ? "leading" : address === election?.successor ? "successor" : "voting";
 }

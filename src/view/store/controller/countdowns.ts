@@ -19,7 +19,7 @@ export function findNextCountdown({
 }: Partial<Pick<RunState, "controller" | "metadata" | "sharded">>): Wait | undefined {
   if (metadata !== undefined) return metadata.group.election;
   return (sharded?.shards ?? [{ controller }])
-    .flatMap(({ controller: one }) => [...(one?.countdowns ?? []), one?.group?.election ?? []].flat())
+    .flatMap(({ controller: frame }) => [...(frame?.countdowns ?? []), frame?.group?.election ?? []].flat())
     .sort((a, b) => a.endsAt - b.endsAt)[0];
 }
 

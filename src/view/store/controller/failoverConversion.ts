@@ -8,8 +8,8 @@ import { DEFAULT_CONTROLLER } from "../../../model/protocol/controller/controlle
 /** The controller is at least as patient as the elections were. Options that only elections use return to their defaults. */
 export function addController(config: RunConfig): RunConfig {
   const { membershipChange: _method, changeCounts: _moment, ...cluster } = config.cluster;
-  const patience = later(cluster.electionTimeout.max, micros(4 * cluster.heartbeatInterval));
-  const timeout = later(DEFAULT_CONTROLLER.failoverAfter, patience);
+  const failureTimeout = later(cluster.electionTimeout.max, micros(4 * cluster.heartbeatInterval));
+  const timeout = later(DEFAULT_CONTROLLER.failoverAfter, failureTimeout);
   const controller = { ...DEFAULT_CONTROLLER, failoverAfter: timeout, maxLag: timeout };
   const rules = { ...cluster.rules };
   for (const rule of VOTING_RULES) rules[rule] = DEFAULT_RULES[rule];

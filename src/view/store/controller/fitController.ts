@@ -17,21 +17,21 @@ export function fitController(config: RunConfig): RunConfig {
     return fitController({ ...config, cluster: { ...cluster, metadata } });
   }
   if (cluster.controller === undefined) return config;
-  const { region, members: listed, firstMember, minFollowers = 0, ...others } = cluster.controller;
+  const { region, members: sites, firstMember, minFollowers = 0, ...settings } = cluster.controller;
   const zones = shards?.zones ?? cluster.regions;
   const exists = (site: MemberSite): boolean =>
     "machine" in site
       ? site.machine <= memberCount(config)
       : site.zone === undefined || zones.some(({ name }) => name === site.zone);
-  const members = fitMembers(listed, exists);
+  const members = fitMembers(sites, exists);
   const keepsFirst =
     firstMember !== undefined &&
     exists({ machine: firstMember }) &&
     (members === "shared" || members?.some((site) => "machine" in site && site.machine === firstMember));
   const followers = Math.min(minFollowers, cluster.replicaCount - 1);
   const controller: ControllerConfig = {
-    ...others,
-    minInSync: Math.min(others.minInSync, cluster.replicaCount),
+    ...settings,
+    minInSync: Math.min(settings.minInSync, cluster.replicaCount),
     ...(followers > 0 && { minFollowers: followers }),
     ...(members && { members }),
     ...(keepsFirst && { firstMember }),

@@ -47,14 +47,14 @@ export function getEndedCandidacy(event: ClusterEvent): ReplicaId | undefined {
 /** Elections that a replica repeats although its previous one had no result. Pre-votes are counted separately. */
 export function findRepeatedElections(events: readonly ClusterEvent[]): ReadonlySet<ClusterEvent> {
   const repeated = new Set<ClusterEvent>();
-  const [asking, standing] = [new Set<ReplicaId>(), new Set<ReplicaId>()];
+  const [preCandidates, candidates] = [new Set<ReplicaId>(), new Set<ReplicaId>()];
   for (const event of events) {
-    const settled = getEndedCandidacy(event);
-    if (settled !== undefined) for (const held of [asking, standing]) held.delete(settled);
+    const endedId = getEndedCandidacy(event);
+    if (endedId !== undefined) for (const pending of [preCandidates, candidates]) pending.delete(endedId);
     if (!isElection(event)) continue;
-    const held = event.fact.preVote ? asking : standing;
-    if (held.has(event.replicaId)) repeated.add(event);
-    held.add(event.replicaId);
+    const pending = event.fact.preVote ? preCandidates : candidates;
+    if (pending.has(event.replicaId)) repeated.add(event);
+    pending.add(event.replicaId);
   }
   return repeated;
 }

@@ -46,19 +46,19 @@ export function findFailedElectionStreaks(
   events: readonly ClusterEvent[],
   fact?: number,
 ): readonly FailedElectionStreak[] {
-  const found: FailedElectionStreak[] = [];
-  const open = new Map<ReplicaId, Attempt[]>();
-  const known = new Set<ReplicaId>();
+  const streaks: FailedElectionStreak[] = [];
+  const openAttempts = new Map<ReplicaId, Attempt[]>();
+  const seenReplicas = new Set<ReplicaId>();
   const close = (replicaId: ReplicaId, isWon: boolean) => {
-    const attempts = open.get(replicaId) ?? [];
-    open.delete(replicaId);
+    const attempts = openAttempts.get(replicaId) ?? [];
+    openAttempts.delete(replicaId);
     for (const group of groupByPreVote(isWon ? attempts.slice(0, -1) : attempts)) {
-      const [first, second, ...more] = group;
-      const isFirst = !known.has(replicaId);
-      known.add(replicaId);
+      const [first, second, ...rest] = group;
+      const isFirst = !seenReplicas.has(replicaId);
+      seenReplicas.add(replicaId);
       if (first === undefined || second === undefined) continue;
-      const later = [second, ...more];
-      found.push({
+      const later = [second, ...rest];
+      streaks.push({
         replicaId,
         elections: [first.asks, ...later.map(({ asks }) => asks)],
         events: [...first.events, ...later.flatMap((attempt) => attempt.events)],
@@ -67,7 +67,7 @@ export function findFailedElectionStreaks(
     }
   };
   const closeAll = () => {
-    for (const replicaId of [...open.keys()]) close(replicaId, false);
+    for (const replicaId of [...openAttempts.keys()]) close(replicaId, false);
   };
   let isPast = true;
   for (const event of events) {
@@ -75,12 +75,12 @@ export function findFailedElectionStreaks(
       isPast = false;
       closeAll();
     }
-    const settled = getEndedCandidacy(event);
-    if (settled !== undefined) close(settled, event.fact.kind === "becameLeader");
+    const endedId = getEndedCandidacy(event);
+    if (endedId !== undefined) close(endedId, event.fact.kind === "becameLeader");
     const candidate = getElectionCandidate(event);
     if (candidate === undefined) continue;
-    const attempts = open.get(candidate) ?? [];
-    open.set(candidate, attempts);
+    const attempts = openAttempts.get(candidate) ?? [];
+    openAttempts.set(candidate, attempts);
     const last = attempts.at(-1);
     if (isElection(event) && (last === undefined || !continuesPreVote(last, event))) {
       attempts.push({ asks: event, events: [event] });
@@ -90,5 +90,5 @@ export function findFailedElectionStreaks(
     }
   }
   closeAll();
-  return found;
+  return streaks;
 }

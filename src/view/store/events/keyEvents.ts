@@ -11,8 +11,8 @@ function listKeyEvents({ feed, lanes }: EventHistory): readonly ClusterEvent[] {
   const first = feed[0]?.sequence ?? Number.POSITIVE_INFINITY;
   const older = lanes.marks.map(({ event }) => event).filter((event) => event.sequence < first && isKeyEvent(event));
   const repeated = findRepeatedElections(feed);
-  const turns = [...older, ...feed.filter((event) => isKeyEvent(event) && !repeated.has(event))];
-  return turns.filter((event, place) => !isTimeout(event) || !followsTimeout(event, turns[place - 1]));
+  const keyEvents = [...older, ...feed.filter((event) => isKeyEvent(event) && !repeated.has(event))];
+  return keyEvents.filter((event, index) => !isTimeout(event) || !followsTimeout(event, keyEvents[index - 1]));
 }
 
 function isTimeout({ fact }: ClusterEvent): boolean {
@@ -24,10 +24,10 @@ function followsTimeout(event: ClusterEvent, before: ClusterEvent | undefined): 
   return before !== undefined && isTimeout(before) && event.at - before.at <= seconds(2);
 }
 
-export function findPreviousKeyEvent(known: EventHistory, now: Micros): ClusterEvent | undefined {
-  return listKeyEvents(known).findLast(({ at }) => at < now);
+export function findPreviousKeyEvent(history: EventHistory, now: Micros): ClusterEvent | undefined {
+  return listKeyEvents(history).findLast(({ at }) => at < now);
 }
 
-export function findNextKeyEvent(known: EventHistory, now: Micros): ClusterEvent | undefined {
-  return listKeyEvents(known).find(({ at }) => at > now);
+export function findNextKeyEvent(history: EventHistory, now: Micros): ClusterEvent | undefined {
+  return listKeyEvents(history).find(({ at }) => at > now);
 }

@@ -26,8 +26,8 @@ interface FaultDisplay<Kind extends FaultKind> {
   readonly mark: MarkKind;
   /** Its name in a comparison's list of faults. Undefined if it does not count as a fault there, such as a repair. */
   readonly noun: string | undefined;
-  /** The event feed's sentence, without a full stop. `who` names the target. */
-  readonly text: (who: string, command: FaultOf<Kind>, context: FaultContext, at: Micros) => string;
+  /** The event feed's sentence, without a full stop. `name` names the target. */
+  readonly text: (name: string, command: FaultOf<Kind>, context: FaultContext, at: Micros) => string;
   /** This recovery is often what reveals lost writes, so it does not end a story about them. */
   readonly revealsLoss?: true;
 }
@@ -40,8 +40,8 @@ const WRITE_REFUSAL_PHRASES: Readonly<Record<ClusterKind, { readonly begins: str
 
 /** The term in which `replicaId` was the leader at `at`; undefined when it was not. */
 function termLed({ leaderships }: FaultContext, replicaId: ReplicaId, at: Micros): number | undefined {
-  const led = leaderships.filter((span) => span.replicaId === replicaId && span.from <= at);
-  return led.findLast((span) => span.to === undefined || span.to >= at)?.term;
+  const spans = leaderships.filter((span) => span.replicaId === replicaId && span.from <= at);
+  return spans.findLast((span) => span.to === undefined || span.to >= at)?.term;
 }
 
 function describePartition(groups: readonly (readonly Address[])[]): string {
@@ -51,96 +51,99 @@ function describePartition(groups: readonly (readonly Address[])[]): string {
   return `You partitioned the network: ${groups.map((group) => formatNames(group)).join(" | ")}`;
 }
 
-function describeCrash(who: string, { replicaId }: FaultOf<"crash">, context: FaultContext, at: Micros): string {
+function describeCrash(name: string, { replicaId }: FaultOf<"crash">, context: FaultContext, at: Micros): string {
   const term = termLed(context, replicaId, at);
-  return `You killed ${who}${term === undefined ? "" : `, leader of term ${term}`}`;
+  return `You killed ${name}${term === undefined ? "" : `, leader of term ${term}`}`;
 }
 
-function describeClock(who: string, { offset, drift }: FaultOf<"clock">): string {
-  if (offset === 0 && drift === 0) return `You corrected ${who}'s clock`;
-  const ahead = offset === 0 ? "" : ` ${formatDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`;
+function describeClock(name: string, { offset, drift }: FaultOf<"clock">): string {
+  if (offset === 0 && drift === 0) return `You corrected ${name}'s clock`;
+  const offsetText =
+    offset === 0 ? "" : ` ${formatDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`;
   const rate =
-    drift === 0 ? "" : `${ahead === "" ? "" : " and"} ${formatPercent(Math.abs(drift))} ${drift > 0 ? "fast" : "slow"}`;
-  return `You set ${who}'s clock${ahead}${rate}`;
+    drift === 0
+      ? ""
+      : `${offsetText === "" ? "" : " and"} ${formatPercent(Math.abs(drift))} ${drift > 0 ? "fast" : "slow"}`;
+  return `You set ${name}'s clock${offsetText}${rate}`;
 }
 
-function describeDisk(who: string, { syncTime, lies }: FaultOf<"disk">): string {
-  if (lies) return `${who}'s disk now reports a sync before the data is safe`;
+function describeDisk(name: string, { syncTime, lies }: FaultOf<"disk">): string {
+  if (lies) return `${name}'s disk now reports a sync before the data is safe`;
   return syncTime === 0
-    ? `${who}'s disk is healthy again`
-    : `${who}'s disk now takes ${formatDuration(syncTime)} to sync`;
+    ? `${name}'s disk is healthy again`
+    : `${name}'s disk now takes ${formatDuration(syncTime)} to sync`;
 }
 
 export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> } = {
   crash: { mark: "crash", noun: "a crash", text: describeCrash },
-  restart: { mark: "restart", noun: undefined, text: (who) => `You restarted ${who}`, revealsLoss: true },
-  wipe: { mark: "restart", noun: "a wiped disk", text: (who) => `You restarted ${who} with an empty disk` },
+  restart: { mark: "restart", noun: undefined, text: (name) => `You restarted ${name}`, revealsLoss: true },
+  wipe: { mark: "restart", noun: "a wiped disk", text: (name) => `You restarted ${name} with an empty disk` },
   pause: {
     mark: "pause",
     noun: "a pause",
-    text: (who, { lasts }) => `You paused ${who}${lasts === undefined ? "" : ` for ${formatDuration(lasts)}`}`,
+    text: (name, { lasts }) => `You paused ${name}${lasts === undefined ? "" : ` for ${formatDuration(lasts)}`}`,
   },
-  resume: { mark: "resume", noun: undefined, text: (who) => `You resumed ${who}`, revealsLoss: true },
+  resume: { mark: "resume", noun: undefined, text: (name) => `You resumed ${name}`, revealsLoss: true },
   slow: {
     mark: "settings",
     noun: "a slow replica",
-    text: (who, { factor }) =>
-      factor === 1 ? `${who} is back to full speed` : `You made ${who} ${factor} times slower`,
+    text: (name, { factor }) =>
+      factor === 1 ? `${name} is back to full speed` : `You made ${name} ${factor} times slower`,
   },
   refuseWrites: {
     mark: "settings",
     noun: "a replica that rejects writes",
-    text: (who, _, { hasController, kind = "led" }) =>
-      `${who} now ${hasController ? "rejects replicated writes, but still pings the controller" : WRITE_REFUSAL_PHRASES[kind].begins}`,
+    text: (name, _, { hasController, kind = "led" }) =>
+      `${name} now ${hasController ? "rejects replicated writes, but still pings the controller" : WRITE_REFUSAL_PHRASES[kind].begins}`,
   },
   acceptWrites: {
     mark: "settings",
     noun: undefined,
-    text: (who, _, { kind = "led" }) => `${who} ${WRITE_REFUSAL_PHRASES[kind].ends}`,
+    text: (name, _, { kind = "led" }) => `${name} ${WRITE_REFUSAL_PHRASES[kind].ends}`,
   },
   clock: { mark: "settings", noun: "a clock error", text: describeClock },
   disk: { mark: "settings", noun: "a disk fault", text: describeDisk },
   distance: {
     mark: "settings",
     noun: undefined,
-    text: (who, { extra }) =>
+    text: (name, { extra }) =>
       extra === 0
-        ? `You moved ${who} back near the others`
-        : `You moved ${who} away: its messages take ${formatDuration(extra)} longer`,
+        ? `You moved ${name} back near the others`
+        : `You moved ${name} away: its messages take ${formatDuration(extra)} longer`,
   },
   corrupt: {
     mark: "settings",
     noun: "a corrupt record",
-    text: (who) => `You silently corrupted a record on ${who}'s disk`,
+    text: (name) => `You silently corrupted a record on ${name}'s disk`,
   },
   promote: {
     mark: "leader",
     noun: "a forced promotion",
-    text: (who, _, { hasController }) =>
-      hasController ? `You asked the controller to appoint ${who}` : `You promoted ${who} without an election`,
+    text: (name, _, { hasController }) =>
+      hasController ? `You asked the controller to appoint ${name}` : `You promoted ${name} without an election`,
   },
   transfer: {
     mark: "leader",
     noun: "a leadership transfer",
-    text: (who) => `You requested a leadership transfer to ${who}`,
+    text: (name) => `You requested a leadership transfer to ${name}`,
   },
-  timeOut: { mark: "settings", noun: "an early timeout", text: (who) => `You made ${who} time out` },
-  isolate: { mark: "partition", noun: "an isolated replica", text: (who) => `You isolated ${who}` },
-  removeReplica: { mark: "members", noun: "a removed replica", text: (who) => `You asked to remove ${who}` },
-  replaceReplica: { mark: "members", noun: "a replaced replica", text: (who) => `You asked to replace ${who}` },
+  timeOut: { mark: "settings", noun: "an early timeout", text: (name) => `You made ${name} time out` },
+  isolate: { mark: "partition", noun: "an isolated replica", text: (name) => `You isolated ${name}` },
+  removeReplica: { mark: "members", noun: "a removed replica", text: (name) => `You asked to remove ${name}` },
+  replaceReplica: { mark: "members", noun: "a replaced replica", text: (name) => `You asked to replace ${name}` },
   forceNewCluster: {
     mark: "leader",
     noun: "a forced new cluster",
-    text: (who) => `You forced ${who} to form a one-replica cluster`,
+    text: (name) => `You forced ${name} to form a one-replica cluster`,
   },
-  crashController: { mark: "crash", noun: "a controller crash", text: (who) => `You killed ${who}` },
-  restartController: { mark: "restart", noun: undefined, text: (who) => `You restarted ${who}`, revealsLoss: true },
-  pauseController: { mark: "pause", noun: "a paused controller", text: (who) => `You paused ${who}` },
-  resumeController: { mark: "resume", noun: undefined, text: (who) => `You resumed ${who}`, revealsLoss: true },
+  crashController: { mark: "crash", noun: "a controller crash", text: (name) => `You killed ${name}` },
+  restartController: { mark: "restart", noun: undefined, text: (name) => `You restarted ${name}`, revealsLoss: true },
+  pauseController: { mark: "pause", noun: "a paused controller", text: (name) => `You paused ${name}` },
+  resumeController: { mark: "resume", noun: undefined, text: (name) => `You resumed ${name}`, revealsLoss: true },
   partition: { mark: "partition", noun: "a partition", text: (_, { groups }) => describePartition(groups) },
-  heal: { mark: "heal", noun: undefined, text: (who) => `You healed ${who}`, revealsLoss: true },
-  cut: { mark: "partition", noun: "a disconnected link", text: (who) => `You disconnected ${who}` },
-  restore: { mark: "heal", noun: undefined, text: (who) => `You reconnected ${who}` },
+  heal: { mark: "heal", noun: undefined, text: (name) => `You healed ${name}`, revealsLoss: true },
+  cut: { mark: "partition", noun: "a disconnected link", text: (name) => `You disconnected ${name}` },
+  restore: { mark: "heal", noun: undefined, text: (name) => `You reconnected ${name}` },
 };
 
 function nameTarget(command: FaultCommand): string {

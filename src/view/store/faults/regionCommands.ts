@@ -21,9 +21,9 @@ export function splitByRegion(
 
 export function isRegionIsolated(state: Pick<RunState, "replicas" | "cuts">, region: Region): boolean {
   const { inside, outside } = splitByRegion(state, region);
-  const isCutOff = ({ replicaId }: ReplicaSummary) =>
-    !inside.some((one) => isConnected(state.cuts, one.replicaId, replicaId));
-  return inside.length > 0 && outside.length > 0 && outside.every(isCutOff);
+  const isIsolated = ({ replicaId }: ReplicaSummary) =>
+    !inside.some((replica) => isConnected(state.cuts, replica.replicaId, replicaId));
+  return inside.length > 0 && outside.length > 0 && outside.every(isIsolated);
 }
 
 interface ControllerMachine {
@@ -60,24 +60,27 @@ export function listKillCommands(state: RegionState, region: Region): readonly C
 export function listIsolateCommands(state: RegionState, region: Region): readonly Command[] {
   const { inside, outside } = splitByRegion(state, region);
   if (outside.length === 0 || isRegionIsolated(state, region)) return [];
-  const own: readonly Address[] = [
+  const addresses: readonly Address[] = [
     ...inside.map(({ replicaId }) => replicaId),
     ...state.clients.filter((client) => isClientInRegion(client, region)).map(({ clientId }) => clientId),
     ...listControllerMachines(state, region).map(({ address }) => address),
   ];
-  const others = (state.groups ?? []).map((group) => group.filter((address) => !own.includes(address)));
-  return [{ kind: "partition", groups: [...others.filter(({ length }) => length > 0), own] }];
+  const otherGroups = (state.groups ?? []).map((group) => group.filter((address) => !addresses.includes(address)));
+  return [{ kind: "partition", groups: [...otherGroups.filter(({ length }) => length > 0), addresses] }];
 }
 
 /** Other sides of a partition stay cut off, as long as the region has some replica to rejoin. */
 function listReconnectCommands(state: RegionState, region: Region): readonly Command[] {
   const { cuts, groups = [] } = state;
   const { inside, outside } = splitByRegion(state, region);
-  const others = groups.filter((group) => !region.replicas.some((id) => group.includes(id)));
-  const kept = outside.every(({ replicaId }) => others.flat().includes(replicaId)) ? others.slice(1) : others;
-  const joined = [...inside, ...outside].filter(({ replicaId }) => !kept.flat().includes(replicaId));
-  if (inside.every((one) => joined.every(({ replicaId }) => isConnected(cuts, one.replicaId, replicaId)))) return [];
-  return [{ kind: "heal" }, ...(kept.length > 0 ? [{ kind: "partition", groups: kept } as const] : [])];
+  const otherGroups = groups.filter((group) => !region.replicas.some((id) => group.includes(id)));
+  const keptGroups = outside.every(({ replicaId }) => otherGroups.flat().includes(replicaId))
+    ? otherGroups.slice(1)
+    : otherGroups;
+  const joined = [...inside, ...outside].filter(({ replicaId }) => !keptGroups.flat().includes(replicaId));
+  if (inside.every((replica) => joined.every(({ replicaId }) => isConnected(cuts, replica.replicaId, replicaId))))
+    return [];
+  return [{ kind: "heal" }, ...(keptGroups.length > 0 ? [{ kind: "partition", groups: keptGroups } as const] : [])];
 }
 
 export function listRestoreCommands(state: RegionState, region: Region): readonly Command[] {

@@ -9,8 +9,8 @@ export function selectFollowedId(state: ViewState): string | undefined {
   const progress = selectLessonProgress(state);
   if (progress === undefined && state.layout.isFollowing) return state.chosenItem;
   // A sandbox keeps the labels of the scene that it was opened from.
-  const shown = isExploringLesson(state) ? state.scenario?.suspendedLesson?.progress : progress;
-  const scene = shown?.lesson.scenes[shown.sceneIndex];
+  const shownProgress = isExploringLesson(state) ? state.scenario?.suspendedLesson?.progress : progress;
+  const scene = shownProgress?.lesson.scenes[shownProgress.sceneIndex];
   return scene?.picture === undefined ? scene?.item : undefined;
 }
 

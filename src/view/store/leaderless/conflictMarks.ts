@@ -24,12 +24,12 @@ export function addConflictMarks(
         fact.version.stamp?.coordinator === writer,
     );
     if (event === undefined || lanes.marks.some((mark) => mark.event === event)) return [];
-    const own = prices?.[side] ?? `“${payload.name}”`;
+    const ownText = prices?.[side] ?? `“${payload.name}”`;
     // The marks outlast a change of the conflict rule, so the sentence must hold under every rule.
-    const other = prices
+    const otherText = prices
       ? `${prices[1 - side]}. If the last write wins, ${prices[0]} is discarded`
       : "a different version";
-    const words = `${nameOf(writer)} accepted ${own} from ${nameOf(client)}, and the other side wrote ${other}`;
+    const words = `${nameOf(writer)} accepted ${ownText} from ${nameOf(client)}, and the other side wrote ${otherText}`;
     return [{ at: event.at, kind: "text", event, words, label: prices?.[side] ?? payload.name }];
   });
   if (added.length === 0) return lanes;

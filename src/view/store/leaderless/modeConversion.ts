@@ -27,12 +27,12 @@ type TargetReplica = Extract<Command, { replicaId: unknown }>["replicaId"];
 function createTargetResolver(
   feed: readonly ClusterEvent[],
 ): (at: Micros, command: ReplicaSelectorCommand) => TargetReplica | undefined {
-  const told = feed.filter(({ fact }) => fact.kind === "commandDone" && "replicaId" in fact.command);
+  const commandEvents = feed.filter(({ fact }) => fact.kind === "commandDone" && "replicaId" in fact.command);
   return (at, { verb }) => {
-    const place = told.findIndex(
-      ({ at: then, fact }) => then === at && fact.kind === "commandDone" && fact.command.kind === verb.kind,
+    const index = commandEvents.findIndex(
+      ({ at: eventAt, fact }) => eventAt === at && fact.kind === "commandDone" && fact.command.kind === verb.kind,
     );
-    const fact = place < 0 ? undefined : told.splice(place, 1)[0]?.fact;
+    const fact = index < 0 ? undefined : commandEvents.splice(index, 1)[0]?.fact;
     return fact?.kind === "commandDone" && "replicaId" in fact.command ? fact.command.replicaId : undefined;
   };
 }
@@ -45,25 +45,25 @@ export function convertRunToMode(
   feed: readonly ClusterEvent[],
 ): RunInputs {
   const hitBy = createTargetResolver(feed);
-  const told = removeControllerFromCommands(inputs.commands)
+  const commands = removeControllerFromCommands(inputs.commands)
     .filter((timed) => timed !== undefined)
     .filter((timed) => timed.script === true || timed.at <= at);
   return {
     ...inputs,
-    config: convertConfig(mode, inputs.config, told),
-    commands: told.map((timed) => convertCommand(timed, (command) => hitBy(timed.at, command))),
+    config: convertConfig(mode, inputs.config, commands),
+    commands: commands.map((timed) => convertCommand(timed, (command) => hitBy(timed.at, command))),
   };
 }
 
-/** The notice after the other cluster was opened. `kept` is the name of the branch that was left. */
-export function describeModeConversion(mode: ReplicationMode, kept: string, original: RunInputs): string {
+/** The notice after the other cluster was opened. `branchName` is the name of the branch that was left. */
+export function describeModeConversion(mode: ReplicationMode, branchName: string, original: RunInputs): string {
   const { name } = CLUSTER_KIND_TEXT[kindOfCluster({ mode })];
   return [
     `${MODE_TITLES[mode]}: the same events were replayed in ${name}.`,
     hasController(original.config.cluster) ? "The controller and its faults are left out." : [],
     describeDroppedOptions(original, [mode]) ?? [],
     describeSkippedBackups(original, [mode]) ?? [],
-    `The earlier run is kept as “${kept}”.`,
+    `The earlier run is kept as “${branchName}”.`,
   ]
     .flat()
     .join(" ");

@@ -154,7 +154,7 @@ export type PresenterAction =
   | "reveal"
   | "nextScene"
   | "sceneBefore"
-  | "nextChapter"
+  | "nextLesson"
   | "nextTurn"
   | "backToLesson"
   | "turnBefore"
@@ -196,7 +196,7 @@ export function resolvePresenterAction(state: LectureState, press: PresenterButt
   if (press === "back") return progress === undefined ? "turnBefore" : "sceneBefore";
   if (progress === undefined) return "nextTurn";
   if (progress.step === "asking") return "reveal";
-  if (progress.step === "over") return "nextChapter";
+  if (progress.step === "over") return "nextLesson";
   return isPlayingToStop(progress) ? "arrive" : "nextScene";
 }
 
@@ -222,15 +222,16 @@ export function isVoting(state: LectureState): boolean {
 
 /** The number of all raised hands; undefined when none were counted. */
 export function sumVotes(hands: VoteCounts | undefined): number | undefined {
-  const counted = hands?.filter((some) => some !== undefined) ?? [];
-  return counted.length === 0 ? undefined : counted.reduce((sum, some) => sum + some, 0);
+  const counts = hands?.filter((count) => count !== undefined) ?? [];
+  return counts.length === 0 ? undefined : counts.reduce((sum, count) => sum + count, 0);
 }
 
 /** Adds the phone votes to the show of hands for each round. */
 export function tallyVotes({ first, second, phones = {} }: Votes): Pick<Votes, "first" | "second"> {
   const withPhones = (hands: VoteCounts, vote: 0 | 1): VoteCounts => {
     const count = [...hands];
-    for (const { [vote]: place } of Object.values(phones)) if (place !== null) count[place] = (count[place] ?? 0) + 1;
+    for (const { [vote]: option } of Object.values(phones))
+      if (option !== null) count[option] = (count[option] ?? 0) + 1;
     return [...count];
   };
   return { first: withPhones(first, 0), second: second && withPhones(second, 1) };
@@ -240,12 +241,12 @@ export function tallyVotes({ first, second, phones = {} }: Votes): Pick<Votes, "
  * Merges the server's phone votes for the question `key`, keeping votes from phones that it has forgotten. Votes that
  * arrive after the reveal still count, because the server accepted them before voting closed.
  */
-export function withPhoneVotes(lecture: Lecture, key: string, heard: Readonly<Record<string, PhoneVotes>>): Lecture {
+export function withPhoneVotes(lecture: Lecture, key: string, received: Readonly<Record<string, PhoneVotes>>): Lecture {
   const votes = lecture.votes[key] ?? NO_VOTES;
-  const changed = Object.entries(heard).flatMap(([tag, [first, second]]) => {
-    const known = votes.phones?.[tag] ?? [null, null];
-    const newest: PhoneVotes = [first ?? known[0], second ?? known[1]];
-    return newest[0] === known[0] && newest[1] === known[1] ? [] : [[tag, newest] as const];
+  const changed = Object.entries(received).flatMap(([tag, [first, second]]) => {
+    const previous = votes.phones?.[tag] ?? [null, null];
+    const newest: PhoneVotes = [first ?? previous[0], second ?? previous[1]];
+    return newest[0] === previous[0] && newest[1] === previous[1] ? [] : [[tag, newest] as const];
   });
   if (changed.length === 0) return lecture;
   const phones = { ...votes.phones, ...Object.fromEntries(changed) };
@@ -259,12 +260,14 @@ function withVotes(state: LectureState, change: (votes: Votes) => Votes): Lectur
   return { ...lecture, votes: { ...lecture.votes, [key]: change(selectVotes(state)) } };
 }
 
-/** Records a show of `hands` for the answer at index `place` in the current round. */
-export function withCountedHands(state: LectureState, place: number, hands: number | undefined): Lecture | undefined {
-  const put = (count: VoteCounts) =>
-    Array.from({ length: Math.max(count.length, place + 1) }, (_, at) => (at === place ? hands : count[at]));
+/** Records a show of `hands` for the answer at index `option` in the current round. */
+export function withCountedHands(state: LectureState, option: number, hands: number | undefined): Lecture | undefined {
+  const withHands = (count: VoteCounts) =>
+    Array.from({ length: Math.max(count.length, option + 1) }, (_, index) => (index === option ? hands : count[index]));
   return withVotes(state, (votes) =>
-    votes.second === undefined ? { ...votes, first: put(votes.first) } : { ...votes, second: put(votes.second) },
+    votes.second === undefined
+      ? { ...votes, first: withHands(votes.first) }
+      : { ...votes, second: withHands(votes.second) },
   );
 }
 
@@ -280,9 +283,9 @@ export function getOtherVotingRound(state: LectureState): "first" | "second" | u
 
 /** Starts the discussion and second round, or returns to the first round. `realNow` is in Unix milliseconds. */
 export function toggleVotingRound(state: LectureState, realNow: number): Lecture | undefined {
-  const other = getOtherVotingRound(state);
+  const otherRound = getOtherVotingRound(state);
   return withVotes(state, (votes) => {
-    if (other === "second") return { ...votes, second: [], talkingSince: realNow };
-    return other === "first" ? { ...votes, second: undefined, talkingSince: undefined } : votes;
+    if (otherRound === "second") return { ...votes, second: [], talkingSince: realNow };
+    return otherRound === "first" ? { ...votes, second: undefined, talkingSince: undefined } : votes;
   });
 }

@@ -39,21 +39,21 @@ export function withSceneAt(lesson: LessonDraft, at: Micros): LessonDraft {
   return { ...lesson, scenes, place, until: later(lesson.until, after(at, EVENT_LOOKAHEAD)) };
 }
 
-export function withScene(lesson: LessonDraft, place: number, scene: Scene): LessonDraft {
-  return { ...lesson, scenes: lesson.scenes.with(place, scene) };
+export function withScene(lesson: LessonDraft, index: number, scene: Scene): LessonDraft {
+  return { ...lesson, scenes: lesson.scenes.with(index, scene) };
 }
 
-export function withoutScene(lesson: LessonDraft, place: number): LessonDraft {
-  const scenes = lesson.scenes.toSpliced(place, 1);
-  const open = lesson.place > place ? lesson.place - 1 : lesson.place;
-  return { ...lesson, scenes, place: Math.max(0, Math.min(open, scenes.length - 1)) };
+export function withoutScene(lesson: LessonDraft, index: number): LessonDraft {
+  const scenes = lesson.scenes.toSpliced(index, 1);
+  const openIndex = lesson.place > index ? lesson.place - 1 : lesson.place;
+  return { ...lesson, scenes, place: Math.max(0, Math.min(openIndex, scenes.length - 1)) };
 }
 
-/** The lesson with the scene at position `place` moved up or down by one. The editor opens that scene. */
-export function withSceneMoved(lesson: LessonDraft, place: number, by: -1 | 1): LessonDraft {
-  const [scene, other] = [lesson.scenes[place], lesson.scenes[place + by]];
-  if (scene === undefined || other === undefined) return lesson;
-  return { ...withScene(withScene(lesson, place + by, scene), place, other), place: place + by };
+/** The lesson with the scene at position `index` moved up or down by one. The editor opens that scene. */
+export function withSceneMoved(lesson: LessonDraft, index: number, offset: -1 | 1): LessonDraft {
+  const [scene, neighbour] = [lesson.scenes[index], lesson.scenes[index + offset]];
+  if (scene === undefined || neighbour === undefined) return lesson;
+  return { ...withScene(withScene(lesson, index + offset, scene), index, neighbour), place: index + offset };
 }
 
 /** Moves a scene to another time. A fixed reveal time shifts by the same amount. */
@@ -66,8 +66,8 @@ export function retimeScene(scene: Scene, from: Micros, at: Micros): Scene {
 
 /** Lists the required texts that the author has not filled in yet. */
 export function listMissingTexts({ facts, scenes }: LessonDraft): readonly string[] {
-  const open = scenes.flatMap(({ say, ask }, place) => {
-    const where = `Scene ${place + 1}`;
+  const sceneGaps = scenes.flatMap(({ say, ask }, index) => {
+    const sceneName = `Scene ${index + 1}`;
     const missing = [
       say === "" ? "its sentence" : "",
       ask?.words === "" ? "its question" : "",
@@ -77,12 +77,12 @@ export function listMissingTexts({ facts, scenes }: LessonDraft): readonly strin
       ask?.after === "" ? "the sentence after the answer" : "",
       ask?.kind === "choose" && ask.choices.some((choice) => choice.say === "") ? "the text of a choice" : "",
     ].filter((part) => part !== "");
-    return missing.length === 0 ? [] : [`${where} is missing ${missing.join(", ")}.`];
+    return missing.length === 0 ? [] : [`${sceneName} is missing ${missing.join(", ")}.`];
   });
-  const about = [
+  const missingFacts = [
     facts.question === "" ? "the question for the catalog" : "",
     facts.takeHome === "" ? "the takeaway" : "",
     facts.tryThis === "" ? "something to try" : "",
   ].filter((part) => part !== "");
-  return about.length === 0 ? open : [...open, `The lesson is missing ${about.join(", ")}.`];
+  return missingFacts.length === 0 ? sceneGaps : [...sceneGaps, `The lesson is missing ${missingFacts.join(", ")}.`];
 }

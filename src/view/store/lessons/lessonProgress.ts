@@ -74,8 +74,8 @@ export function selectScenePair(state: OpenLesson): Scene["compare"] {
 /** The diagram that replaces the stage in the current scene of the open lesson, if any. */
 export function selectSceneDiagram(state: OpenLesson): DiagramName | undefined {
   const progress = selectLessonProgress(state);
-  const picture = progress && getCurrentScene(progress)?.picture;
-  return isDiagramName(picture) ? picture : undefined;
+  const view = progress && getCurrentScene(progress)?.picture;
+  return isDiagramName(view) ? view : undefined;
 }
 
 /** A lesson that the user has suspended to experiment freely. */
@@ -108,9 +108,9 @@ export function getLessonPauseReason(state: OpenLesson): string | undefined {
 export function hasOpenQuestion(state: OpenLesson): boolean {
   const progress = selectLessonProgress(state);
   if (progress === undefined || progress.step === "over") return false;
-  const isAnswered = (at: number) =>
-    at < progress.sceneIndex || (at === progress.sceneIndex && progress.step === "answered");
-  return progress.plan.some(({ answer }, at) => answer !== undefined && !isAnswered(at));
+  const isAnswered = (index: number) =>
+    index < progress.sceneIndex || (index === progress.sceneIndex && progress.step === "answered");
+  return progress.plan.some(({ answer }, index) => answer !== undefined && !isAnswered(index));
 }
 
 /** The reason why runs cannot be compared now: that would give away an answer. Undefined when it is allowed. */
@@ -138,13 +138,13 @@ export function createLessonProgress(lesson: GuidedLesson, plan: readonly Planne
 
 /** Restores saved progress. If the run was still playing up to a stop, it resumes at that scene's question or text. */
 export function resumeLessonProgress(
-  begun: LessonProgress,
-  left: Pick<LessonProgress, "sceneIndex" | "step" | "guesses">,
+  initial: LessonProgress,
+  saved: Pick<LessonProgress, "sceneIndex" | "step" | "guesses">,
 ): LessonProgress {
-  const at = Math.min(left.sceneIndex, begun.lesson.scenes.length - 1);
-  const progress = { ...begun, sceneIndex: at, guesses: begun.guesses.map((_, scene) => left.guesses[scene]) };
-  const isShown = left.step === "over" || (left.step === "answered" && hasAnswerableQuestion(progress));
-  return isShown ? { ...progress, step: left.step } : arriveAtStop(progress);
+  const index = Math.min(saved.sceneIndex, initial.lesson.scenes.length - 1);
+  const progress = { ...initial, sceneIndex: index, guesses: initial.guesses.map((_, scene) => saved.guesses[scene]) };
+  const isShown = saved.step === "over" || (saved.step === "answered" && hasAnswerableQuestion(progress));
+  return isShown ? { ...progress, step: saved.step } : arriveAtStop(progress);
 }
 
 export function getCurrentScene({ lesson, sceneIndex }: LessonProgress): Scene | undefined {
@@ -245,7 +245,7 @@ export function applyNewPlan(
 }
 
 function withGuess(progress: LessonProgress, guess: Guess | undefined): LessonProgress {
-  return { ...progress, guesses: progress.guesses.map((known, at) => (at === progress.sceneIndex ? guess : known)) };
+  return { ...progress, guesses: progress.guesses.map((old, index) => (index === progress.sceneIndex ? guess : old)) };
 }
 
 /** The progress after a curve was drawn that is not yet submitted as the answer. */
@@ -292,10 +292,10 @@ export function planPlaybackToStop(
   goal: Micros,
 ): { readonly from: Micros; readonly rate: number } {
   const { scenes } = progress.lesson;
-  const left = progress.step === "watching" ? progress.sceneIndex : Math.max(0, progress.sceneIndex - 1);
+  const sceneIndex = progress.step === "watching" ? progress.sceneIndex : Math.max(0, progress.sceneIndex - 1);
   const distance = Math.max(0, toSeconds(goal) - toSeconds(now));
-  const limit = scenes[left]?.picture === "load" ? MAX_LOAD_PLAYBACK_SECONDS : MAX_PLAYBACK_SECONDS;
-  const rate = Math.min(MAX_PLAYBACK_RATE, Math.max(scenes[left]?.speed ?? 1, distance / limit));
+  const limit = scenes[sceneIndex]?.picture === "load" ? MAX_LOAD_PLAYBACK_SECONDS : MAX_PLAYBACK_SECONDS;
+  const rate = Math.min(MAX_PLAYBACK_RATE, Math.max(scenes[sceneIndex]?.speed ?? 1, distance / limit));
   const longest = seconds(rate * limit);
   // A scene can be earlier in the run than the previous scene.
   return { from: goal > now + longest ? between(longest, goal) : earlier(now, goal), rate };

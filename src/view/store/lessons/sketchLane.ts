@@ -30,7 +30,7 @@ export function selectSketchLane(state: Parameters<typeof selectLessonProgress>[
   const { measure } = question;
   if (measure.of !== "lag" && measure.of !== "queue") return undefined;
   // While the question is open, the scale must not depend on the answer.
-  const reached = progress.step === "asking" ? [] : [truth.value, ...truth.curve];
-  const highest = Math.max(question.highest, ...reached.filter((value) => !Number.isNaN(value)));
+  const values = progress.step === "asking" ? [] : [truth.value, ...truth.curve];
+  const highest = Math.max(question.highest, ...values.filter((value) => !Number.isNaN(value)));
   return { lane: measure.of, replica: measure.replica, from, to: truth.reveal, highest };
 }

@@ -70,19 +70,26 @@ export function selectPreviewSpan({ whatIf, preview }: WhatIfSlice): ChronicleSp
 /** The write latency in milliseconds before the current gesture. Undefined if it is not measured or has not changed. */
 export function getPreviousWriteLatency(whatIf: WhatIfState | undefined): number | undefined {
   if (whatIf?.before === undefined) return undefined;
-  const at = whatIf.question.results.findIndex(({ measure }) => measure.of === "writeTime");
-  const was = whatIf.outcomes[previewKey(whatIf, whatIf.before)]?.values[at] ?? Number.NaN;
-  return Math.abs(Math.round(was) - Math.round(getSelectedOutcome(whatIf)?.values[at] ?? was)) > 0 ? was : undefined;
+  const index = whatIf.question.results.findIndex(({ measure }) => measure.of === "writeTime");
+  const baseline = whatIf.outcomes[previewKey(whatIf, whatIf.before)]?.values[index] ?? Number.NaN;
+  return Math.abs(Math.round(baseline) - Math.round(getSelectedOutcome(whatIf)?.values[index] ?? baseline)) > 0
+    ? baseline
+    : undefined;
 }
 
-/** Selects the value at index `place`, clamped to its range, for the parameter at index `number`. */
-export function setWhatIfValue(whatIf: WhatIfState, number: number, place: number, isSameGesture = false): WhatIfState {
+/** Selects the value at index `valueIndex`, clamped to its range, for the parameter at index `number`. */
+export function setWhatIfValue(
+  whatIf: WhatIfState,
+  number: number,
+  valueIndex: number,
+  isSameGesture = false,
+): WhatIfState {
   const { question, chosen, before, start } = whatIf;
-  const within = Math.max(0, Math.min((question.numbers[number]?.values.length ?? 1) - 1, place));
-  if (within === chosen[number]) return whatIf;
+  const clamped = Math.max(0, Math.min((question.numbers[number]?.values.length ?? 1) - 1, valueIndex));
+  if (clamped === chosen[number]) return whatIf;
   return {
     ...whatIf,
-    chosen: chosen.with(number, within),
+    chosen: chosen.with(number, clamped),
     before: before === undefined ? start : isSameGesture ? before : chosen,
     marked: number,
   };

@@ -30,8 +30,8 @@ const CHANGE_STRATEGY_TEXT: Readonly<Record<MembershipChange, string>> = {
 
 /** The members in words: "r1, r2 and r3 vote; r4 learns". */
 export function describeMembers({ voters, learners, outgoing }: Members, hasController = false): string {
-  const [one, several] = hasController ? ["is the only full member", "are full members"] : ["votes", "vote"];
-  const vote = voters.length === 1 ? one : several;
+  const [singular, several] = hasController ? ["is the only full member", "are full members"] : ["votes", "vote"];
+  const vote = voters.length === 1 ? singular : several;
   const before = outgoing === undefined ? "" : `, and a majority of ${formatNames(outgoing)} must also agree`;
   const learn =
     learners.length === 0
@@ -41,37 +41,37 @@ export function describeMembers({ voters, learners, outgoing }: Members, hasCont
 }
 
 function describeRound({ learner, number, took, caughtUp }: Extract<MemberFact, { kind: "roundEnded" }>): string {
-  const who = shownName(learner);
-  if (caughtUp) return `${who} has caught up: round ${number} took ${formatDuration(took)}`;
+  const name = shownName(learner);
+  if (caughtUp) return `${name} has caught up: round ${number} took ${formatDuration(took)}`;
   return number < MAX_CATCH_UP_ROUNDS
-    ? `${who} is still catching up: round ${number} took ${formatDuration(took)}`
-    : `${who} has not caught up in ${number} rounds: its link is too slow for the write rate`;
+    ? `${name} is still catching up: round ${number} took ${formatDuration(took)}`
+    : `${name} has not caught up in ${number} rounds: its link is too slow for the write rate`;
 }
 
-/** Describes a membership event on the replica `who`, without a final full stop. */
-export function describeMembershipEvent(who: string, fact: MemberFact, hasController = false): string {
+/** Describes a membership event on the replica `name`, without a final full stop. */
+export function describeMembershipEvent(name: string, fact: MemberFact, hasController = false): string {
   switch (fact.kind) {
     case "membersWritten":
-      return `${who} appended a membership change as entry ${fact.configuration.logIndex}: ${describeMembers(fact.configuration.members, hasController)}`;
+      return `${name} appended a membership change as entry ${fact.configuration.logIndex}: ${describeMembers(fact.configuration.members, hasController)}`;
     case "membersCommitted":
-      return `${who} knows that entry ${fact.configuration.logIndex} is committed: ${describeMembers(fact.configuration.members, hasController)}`;
+      return `${name} knows that entry ${fact.configuration.logIndex} is committed: ${describeMembers(fact.configuration.members, hasController)}`;
     case "membersUndone":
-      return `${who} rolled back the membership change in entry ${fact.undone.logIndex}`;
+      return `${name} rolled back the membership change in entry ${fact.undone.logIndex}`;
     case "roundEnded":
       return describeRound(fact);
     case "changeDone":
-      return `${who} completed membership change ${fact.order}`;
+      return `${name} completed membership change ${fact.order}`;
     case "changeRefused":
-      return `${who} rejected membership change ${fact.order}: it needs ${fact.needed} of ${fact.voters} voters, but only ${fact.answering} ${fact.answering === 1 ? "is" : "are"} responding`;
+      return `${name} rejected membership change ${fact.order}: it needs ${fact.needed} of ${fact.voters} voters, but only ${fact.answering} ${fact.answering === 1 ? "is" : "are"} responding`;
     case "removalHeard":
-      return `${who} learned of its removal and shut down`;
+      return `${name} learned of its removal and shut down`;
   }
 }
 
 /** Describes a membership request as a verb phrase, such as "add r4". */
-export function describeRequestGoal(order: OperatorRequest): string {
-  if (order.kind === "restarts") return "restart all replicas";
-  const { joining, leaving } = order;
+export function describeRequestGoal(request: OperatorRequest): string {
+  if (request.kind === "restarts") return "restart all replicas";
+  const { joining, leaving } = request;
   const [add, remove] = [`add ${formatNames(joining)}`, `remove ${formatNames(leaving)}`];
   return leaving.length === 0 ? add : joining.length === 0 ? remove : `${add}, and ${remove}`;
 }

@@ -59,8 +59,8 @@ export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas
 ): Part {
   const { config, group, sharded } = frame;
   if (group === undefined) return frame;
-  const known = cache.get(frame);
-  if (known !== undefined) return { ...frame, ...known };
+  const cached = cache.get(frame);
+  if (cached !== undefined) return { ...frame, ...cached };
   const first = initialMembers(config.cluster.replicaCount);
   const replicas = frame.replicas
     .filter(({ membership }) => membership !== "left")
@@ -95,7 +95,7 @@ export function replicaLimitError(
   const members = replicas.filter(({ membership }) => membership !== "removed" && membership !== "left");
   const isNew = (id: ReplicaId) => members.every(({ replicaId }) => replicaId !== id);
   const isOne = command.kind === "addReplica" || command.kind === "replaceReplica";
-  const joining = command.kind === "changeMembers" ? command.voters.filter(isNew).length : Number(isOne);
-  if (joining === 0 || members.length + joining <= MAX_INTERFACE_REPLICAS) return undefined;
+  const joinCount = command.kind === "changeMembers" ? command.voters.filter(isNew).length : Number(isOne);
+  if (joinCount === 0 || members.length + joinCount <= MAX_INTERFACE_REPLICAS) return undefined;
   return `The browser version supports up to ${MAX_INTERFACE_REPLICAS} replicas. Remove one first.`;
 }

@@ -9,9 +9,9 @@ export function distanceBetween(
   from: Address,
   to: Address,
 ): Micros {
-  const [here, there] = [from, to].map((end) => {
-    const place = clients.find(({ clientId }) => clientId === end)?.home ?? end;
-    return replicas.find(({ replicaId }) => replicaId === place);
+  const [source, target] = [from, to].map((end) => {
+    const address = clients.find(({ clientId }) => clientId === end)?.home ?? end;
+    return replicas.find(({ replicaId }) => replicaId === address);
   });
-  return here === there ? ZERO : after(here?.conditions.distance ?? ZERO, there?.conditions.distance ?? ZERO);
+  return source === target ? ZERO : after(source?.conditions.distance ?? ZERO, target?.conditions.distance ?? ZERO);
 }

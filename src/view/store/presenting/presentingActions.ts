@@ -96,9 +96,9 @@ export const presentingActions = {
   toggleClassSessionFlag: (state, flag: "showsCode" | "isDoorOpen"): StateChange =>
     changeClassSession(state, { [flag]: !state.lecture?.classSession?.[flag] }),
   /** Shows or hides the marks on stale results, on both the phones and the projector. */
-  toggleStaleMarks: (state, shopId: string): StateChange =>
+  toggleStaleMarks: (state, pageId: string): StateChange =>
     changeClassSession(state, {
-      markedShopId: state.lecture?.classSession?.markedShopId === shopId ? undefined : shopId,
+      markedShopId: state.lecture?.classSession?.markedShopId === pageId ? undefined : pageId,
     }),
   /** The side panel closes to make space for the tally of the phones' results. */
   sendSearchToPhones: (state): StateChange => ({
@@ -115,13 +115,13 @@ export const presentingActions = {
   /** Only a phone's first submission counts, even if a restarted server reports a different one. */
   submissionsArrived: (state, id: string, submissions: ExerciseResponses["presses"]): StateChange => {
     const presses = state.lecture?.exercises?.[id]?.presses ?? {};
-    const fresh = Object.entries(submissions).filter(([tag]) => !(tag in presses));
-    return fresh.length === 0
+    const added = Object.entries(submissions).filter(([tag]) => !(tag in presses));
+    return added.length === 0
       ? state
-      : changeExercise(state, id, () => ({ presses: { ...presses, ...Object.fromEntries(fresh) } }));
+      : changeExercise(state, id, () => ({ presses: { ...presses, ...Object.fromEntries(added) } }));
   },
-  exerciseOutcomesComputed: (state, id: string, computed: ExerciseResponses["outcomes"]): StateChange =>
-    changeExercise(state, id, ({ outcomes }) => ({ outcomes: { ...outcomes, ...computed } })),
+  exerciseOutcomesComputed: (state, id: string, results: ExerciseResponses["outcomes"]): StateChange =>
+    changeExercise(state, id, ({ outcomes }) => ({ outcomes: { ...outcomes, ...results } })),
   revealExercise: (state, id: string, isRevealed: boolean): StateChange =>
     changeExercise(state, id, () => ({ isRevealed })),
 } satisfies Transitions;

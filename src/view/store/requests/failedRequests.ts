@@ -15,9 +15,9 @@ export function countFailedWrites({ requests }: Pick<RunState, "requests">): num
 
 /** The failed writes that the page counts. A run from the drill leaves out its isolated clients, as the table does. */
 export function selectWriteFailures(state: RunWithHistory & Pick<RunState, "requests">): FailureCounts {
-  const omitted = selectDrillResult(state)?.isolatedClients;
+  const excluded = selectDrillResult(state)?.isolatedClients;
   return Object.entries(state.requests?.writes.failuresByClient ?? {})
-    .flatMap(([client, counts]) => (omitted?.includes(client) ? [] : counts))
+    .flatMap(([client, counts]) => (excluded?.includes(client) ? [] : counts))
     .reduce(addFailures, NO_FAILURES);
 }
 

@@ -24,10 +24,10 @@ export interface OutageHistory {
 
 export const NO_OUTAGES: OutageHistory = { overall: [], byShard: [], omitted: 0, knownUntil: undefined };
 
-function isLaterOnSameBranch(known: Frame, { frame, cut }: FrameBatch): boolean {
+function isLaterOnSameBranch(previous: Frame, { frame, cut }: FrameBatch): boolean {
   const isSameBranch =
-    cut === undefined && known.runId === frame.runId && known.travelled.branch === frame.travelled.branch;
-  return isSameBranch && known.virtualNow > frame.virtualNow && known.virtualNow <= frame.travelled.end;
+    cut === undefined && previous.runId === frame.runId && previous.travelled.branch === frame.travelled.branch;
+  return isSameBranch && previous.virtualNow > frame.virtualNow && previous.virtualNow <= frame.travelled.end;
 }
 
 /** Returns a function that must be given every batch, in order. */

@@ -28,19 +28,19 @@ export function getAnswerViaReplica(
   replicaId: ReplicaId,
 ): ReplicaAnswer | undefined {
   const { config } = facts;
-  const own = comparison.answers.find((one) => one.replicaId === replicaId);
-  if (own?.alive !== true || hasLeader(config.cluster)) return own;
-  const reached = reachableFrom(facts, replicaId);
-  const asked = votersByDistance(config, replicaId).filter((id) => id === replicaId || reached.includes(id));
+  const answer = comparison.answers.find((entry) => entry.replicaId === replicaId);
+  if (answer?.alive !== true || hasLeader(config.cluster)) return answer;
+  const reachable = reachableFrom(facts, replicaId);
+  const queried = votersByDistance(config, replicaId).filter((id) => id === replicaId || reachable.includes(id));
   const { confirmNeighbours } = leaderlessConfigOf(config.cluster);
-  return mergeReplicaAnswers(comparison, asked.slice(0, config.cluster.readQuorum), confirmNeighbours);
+  return mergeReplicaAnswers(comparison, queried.slice(0, config.cluster.readQuorum), confirmNeighbours);
 }
 
 export function getClientResults(frame: Frame, comparison: SearchComparison, clientId: ClientId): ClientResults {
   const { replicaId, waits } = predictRead(frame, clientId);
-  const own =
+  const answer =
     replicaId === undefined || waits === "yes" ? undefined : getAnswerViaReplica(comparison, frame, replicaId);
-  return { replicaId, answer: own?.alive === true ? markResults(comparison, own) : undefined };
+  return { replicaId, answer: answer?.alive === true ? markResults(comparison, answer) : undefined };
 }
 
 /** True if the displayed price differs from the latest acknowledged price. */

@@ -41,8 +41,8 @@ export function selectWithheld(state: Parameters<typeof selectLessonProgress>[0]
 const COUNTDOWN_STEP = millis(100);
 
 /** Rounds up, so that a countdown does not show zero before it ends. */
-function formatTimeLeft(left: Micros): string {
-  const rounded = micros(Math.ceil(left / COUNTDOWN_STEP) * COUNTDOWN_STEP);
+function formatTimeLeft(remaining: Micros): string {
+  const rounded = micros(Math.ceil(remaining / COUNTDOWN_STEP) * COUNTDOWN_STEP);
   if (rounded < seconds(10)) return `${toSeconds(rounded).toFixed(1)} s`;
   return formatDuration(seconds(Math.ceil(toSeconds(rounded))));
 }
@@ -58,11 +58,11 @@ function describeRebuild(rebuild: IndexRebuild, vectors: number, now: Micros, wi
   const common = { kind: "rebuilding", stored: `${formatCount(vectors)} stored`, word: REBUILDING_LABEL } as const;
   if (withheld !== undefined)
     return { ...common, searchable: "rebuilding the index", brief: REBUILDING_LABEL, share: undefined };
-  const left = timeUntil(readyAt, pausedAt ?? now);
-  const shareLeft = left === 0 ? 0 : Math.min(1, left / between(startedAt, readyAt));
+  const remaining = timeUntil(readyAt, pausedAt ?? now);
+  const shareLeft = remaining === 0 ? 0 : Math.min(1, remaining / between(startedAt, readyAt));
   // Writes that arrive during a rebuild are indexed at once.
   const brief = `${formatCount(Math.max(0, vectors - Math.ceil(items * shareLeft)))} indexed`;
-  const searchable = `${brief}, ${pausedAt === undefined ? `${formatTimeLeft(left)} left` : "paused"}`;
+  const searchable = `${brief}, ${pausedAt === undefined ? `${formatTimeLeft(remaining)} left` : "paused"}`;
   return { ...common, searchable, brief, share: 1 - shareLeft };
 }
 
@@ -72,14 +72,20 @@ function shortTexts(searchable: string, word: string): Pick<IndexState, "searcha
 }
 
 /** Counts writes instead of items, because an update leaves the number of items as it is. */
-function describeWait(writes: number, left: Micros, interval: Micros, withheld: Withheld): IndexState {
+function describeWait(writes: number, remaining: Micros, interval: Micros, withheld: Withheld): IndexState {
   const common = { kind: "awaitingRefresh", stored: `${plural(writes, "write")} stored` } as const;
   if (withheld === "time") return { ...common, ...shortTexts("refresh pending", "pending"), share: undefined };
   // A paused or busy replica refreshes late.
-  if (left === 0) return { ...common, ...shortTexts("refresh is due", "due"), share: 1 };
-  const time = formatTimeLeft(left);
+  if (remaining === 0) return { ...common, ...shortTexts("refresh is due", "due"), share: 1 };
+  const time = formatTimeLeft(remaining);
   const searchable = `${withheld === undefined ? "searchable" : "next refresh"} in ${time}`;
-  return { ...common, searchable, brief: `refresh in ${time}`, word: time, share: Math.max(0, 1 - left / interval) };
+  return {
+    ...common,
+    searchable,
+    brief: `refresh in ${time}`,
+    word: time,
+    share: Math.max(0, 1 - remaining / interval),
+  };
 }
 
 /** Undefined if the replica is down, or if the run has neither an index nor a refresh interval. */

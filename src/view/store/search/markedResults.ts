@@ -43,35 +43,35 @@ export interface MarkedResults {
 /** Marks of faults that disappear when the replica gets the writes that it lacks. */
 export const FIXED_BY_CATCH_UP: ReadonlySet<SearchMark> = new Set(["missing", "outdated", "ghost"]);
 
-interface Judged {
+interface JudgedRow {
   readonly row: SearchRow;
   readonly cell: SearchCell;
 }
 
 /** Most similar first. A missing product has the similarity and the rank that it should have had. */
-function compareResults(one: Judged, other: Judged): number {
-  const scoreOf = ({ cell, row }: Judged): number => cell.score ?? row.score;
-  const rankOf = ({ cell, row }: Judged): number => cell.rank ?? row.rank ?? 0;
-  return scoreOf(other) - scoreOf(one) || rankOf(one) - rankOf(other);
+function compareResults(a: JudgedRow, b: JudgedRow): number {
+  const scoreOf = ({ cell, row }: JudgedRow): number => cell.score ?? row.score;
+  const rankOf = ({ cell, row }: JudgedRow): number => cell.rank ?? row.rank ?? 0;
+  return scoreOf(b) - scoreOf(a) || rankOf(a) - rankOf(b);
 }
 
 /** The answer of one replica as a list of products, with marks for those that are wrong or missing. */
 export function markResults(comparison: SearchComparison, answer: ReplicaAnswer): MarkedResults {
   const { rows, strangers, columns } = buildSearchTable({ ...comparison, answers: [answer] });
-  const judged = [...rows, ...strangers].flatMap((row): readonly Judged[] => {
+  const judged = [...rows, ...strangers].flatMap((row): readonly JudgedRow[] => {
     const [cell] = row.cells;
     return cell === undefined ? [] : [{ row, cell }];
   });
   const shown = judged.filter(({ cell }) => cell.rank !== undefined);
   const absent = judged.filter(({ cell }) => cell.rank === undefined && cell.mark !== undefined);
-  const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
+  const standings = new Map(comparison.standing.map((entry) => [entry.id, entry]));
   const held = new Map(answer.neighbours.map(({ id, item }) => [id, item]));
   const substitutes = shown
     .filter(({ row, cell }) => row.rank === undefined && cell.mark === undefined)
     .slice(0, absent.length);
   const products = [...absent, ...shown].sort(compareResults).map(({ row, cell }): MarkedResult => {
     const { mark } = cell;
-    const standing = standings.get(row.item.id);
+    const status = standings.get(row.item.id);
     const isShown = cell.rank !== undefined;
     return {
       item: (isShown ? held.get(row.item.id) : undefined) ?? row.item,
@@ -79,10 +79,10 @@ export function markResults(comparison: SearchComparison, answer: ReplicaAnswer)
       score: cell.score ?? row.score,
       trueScore: row.rank === undefined ? undefined : row.score,
       mark,
-      now: mark === undefined || mark === "unconfirmed" ? undefined : standing?.payload,
-      awaited: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? standing?.version : undefined,
+      now: mark === undefined || mark === "unconfirmed" ? undefined : status?.payload,
+      awaited: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? status?.version : undefined,
       hasOlder: !isShown && answer.older?.includes(row.item.id) === true,
-      isSubstitute: substitutes.some((one) => one.row === row),
+      isSubstitute: substitutes.some((substitute) => substitute.row === row),
     };
   });
   const [column] = columns;
@@ -105,30 +105,33 @@ export function mergeReplicaAnswers(
   took: readonly ReplicaId[],
   isConfirmed: boolean,
 ): ReplicaAnswer | undefined {
-  const asked = took.flatMap((id) => answers.find(({ replicaId, alive }) => alive && replicaId === id) ?? []);
-  const [first, ...others] = asked;
+  const responses = took.flatMap((id) => answers.find(({ replicaId, alive }) => alive && replicaId === id) ?? []);
+  const [first, ...others] = responses;
   if (first === undefined || others.length === 0) return first;
   const newest = new Map<string, JudgedNeighbour>();
-  for (const neighbour of asked.flatMap(({ neighbours }) => neighbours)) {
+  for (const neighbour of responses.flatMap(({ neighbours }) => neighbours)) {
     const before = newest.get(neighbour.id);
     if (before === undefined || compareVersions(neighbour.version, before.version) > 0)
       newest.set(neighbour.id, neighbour);
   }
-  const isReplaced = (found: JudgedNeighbour) => {
-    const known = standing.find(({ id }) => id === found.id);
-    const isOld = known !== undefined && (known.deleted || compareVersions(found.version, known.version) < 0);
+  const isReplaced = (neighbour: JudgedNeighbour) => {
+    const status = standing.find(({ id }) => id === neighbour.id);
+    const isOld = status !== undefined && (status.deleted || compareVersions(neighbour.version, status.version) < 0);
     return (
-      isOld && asked.some((one) => one.neighbours.every(({ id }) => id !== found.id) && wouldRankInTopK(one, k, found))
+      isOld &&
+      responses.some(
+        (answer) => answer.neighbours.every(({ id }) => id !== neighbour.id) && wouldRankInTopK(answer, k, neighbour),
+      )
     );
   };
   const neighbours = [...newest.values()]
-    .filter((found) => !isConfirmed || !isReplaced(found))
-    .sort((one, other) => other.score - one.score || (one.id < other.id ? -1 : 1))
+    .filter((neighbour) => !isConfirmed || !isReplaced(neighbour))
+    .sort((a, b) => b.score - a.score || (a.id < b.id ? -1 : 1))
     .slice(0, k);
-  const isAbsent = (id: string) => neighbours.every((found) => found.id !== id);
-  const together = (of: "unanswered" | "unconfirmed" | "older") =>
-    asked.flatMap((one) => one[of] ?? []).filter(isAbsent);
-  const [unanswered, unconfirmed, older] = [together("unanswered"), together("unconfirmed"), together("older")];
-  const replaced = asked.flatMap((one) => one.replaced ?? []);
+  const isAbsent = (id: string) => neighbours.every((neighbour) => neighbour.id !== id);
+  const mergeIds = (field: "unanswered" | "unconfirmed" | "older") =>
+    responses.flatMap((answer) => answer[field] ?? []).filter(isAbsent);
+  const [unanswered, unconfirmed, older] = [mergeIds("unanswered"), mergeIds("unconfirmed"), mergeIds("older")];
+  const replaced = responses.flatMap((answer) => answer.replaced ?? []);
   return { ...first, neighbours, unanswered, unconfirmed, older, replaced };
 }

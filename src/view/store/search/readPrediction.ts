@@ -70,15 +70,15 @@ export interface ReadPrediction {
 }
 
 /** The reason why a client asks a replica that is not the nearest one. */
-function explainRouting({ sharded }: ReadFacts, { clientId, home }: ClientFrame, asked: string): string {
-  const me = shownName(clientId);
+function explainRouting({ sharded }: ReadFacts, { clientId, home }: ClientFrame, replicaName: string): string {
+  const clientName = shownName(clientId);
   switch (sharded?.config.routing) {
     case "random":
-      return `${me} asks a random replica, most recently ${asked}`;
+      return `${clientName} asks a random replica, most recently ${replicaName}`;
     case "leastBusy":
-      return `${me} asks the replica on the least busy machine, most recently ${asked}`;
+      return `${clientName} asks the replica on the least busy machine, most recently ${replicaName}`;
     default:
-      return `${me} has not heard from ${shownName(home)} recently, so it asks ${asked}`;
+      return `${clientName} has not heard from ${shownName(home)} recently, so it asks ${replicaName}`;
   }
 }
 
@@ -105,8 +105,8 @@ function afterRefusals(facts: ReadFacts, { clientId, readsAt }: ClientFrame): Re
     0,
     replicas.findIndex(({ replicaId }) => replicaId >= readsAt),
   );
-  const inTurn = [...replicas.slice(first), ...replicas.slice(0, first)];
-  const taker = inTurn.find(({ replicaId, refuses }) => refuses !== true || !reaches(facts, clientId, replicaId));
+  const ringOrder = [...replicas.slice(first), ...replicas.slice(0, first)];
+  const taker = ringOrder.find(({ replicaId, refuses }) => refuses !== true || !reaches(facts, clientId, replicaId));
   return taker?.replicaId ?? readsAt;
 }
 
@@ -123,8 +123,8 @@ function findQueriedReplica(facts: ReadFacts, client: ClientFrame): ReplicaFrame
   const readsAt = afterRefusals(facts, client);
   const replica = facts.replicas.find(({ replicaId }) => replicaId === readsAt);
   if (replica === undefined) return noAnswer(`There is no replica ${shownName(readsAt)}.`);
-  const connected = reaches(facts, clientId, readsAt);
-  if (connected && canServe(replica)) {
+  const isReachable = reaches(facts, clientId, readsAt);
+  if (isReachable && canServe(replica)) {
     const isOutOfSync = knowsItIsOutOfSync(facts, replica);
     if (replica.status.needsCatchUp !== true && !isOutOfSync) return replica;
     const redirected = predictLeaderRead(facts, client, false);
@@ -133,16 +133,16 @@ function findQueriedReplica(facts: ReadFacts, client: ClientFrame): ReplicaFrame
       ? noAnswer(reason)
       : { ...redirected, reason: `${reason} ${redirected.reason}` };
   }
-  const why = !replica.alive
+  const cause = !replica.alive
     ? "is down"
-    : !connected
+    : !isReachable
       ? "is unreachable"
       : replica.status.conditions.paused
         ? "is paused"
         : "has a corrupt log";
   const timeout = formatDuration(facts.config.workload.clientTimeout);
   return noAnswer(
-    `${shownName(clientId)} asks ${shownName(readsAt)}, which ${why}. After ${timeout} without an answer, it will try another replica.`,
+    `${shownName(clientId)} asks ${shownName(readsAt)}, which ${cause}. After ${timeout} without an answer, it will try another replica.`,
   );
 }
 
@@ -162,17 +162,17 @@ function tallyReadQuorum(
   return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
 }
 
-function predictLeaderRead(facts: ReadFacts, client: ClientFrame, confirmed: boolean): ReadPrediction {
-  const me = shownName(client.clientId);
+function predictLeaderRead(facts: ReadFacts, client: ClientFrame, isConfirmed: boolean): ReadPrediction {
+  const clientName = shownName(client.clientId);
   const leaders = facts.replicas
     .filter((replica) => canServe(replica) && replica.status.role === "leader")
     .filter(({ replicaId }) => reaches(facts, client.clientId, replicaId))
-    .sort((one, other) => other.status.currentTerm - one.status.currentTerm);
+    .sort((a, b) => b.status.currentTerm - a.status.currentTerm);
   const leader = leaders[0];
-  if (leader === undefined) return noAnswer(`${me} cannot reach a leader, so it gets no answer.`);
+  if (leader === undefined) return noAnswer(`${clientName} cannot reach a leader, so it gets no answer.`);
   const name = shownName(leader.replicaId);
   const { reached, needed } = tallyReadQuorum(facts, leader.replicaId);
-  if (confirmed && reached < needed) {
+  if (isConfirmed && reached < needed) {
     return noAnswer(
       `${name} reaches only ${reached} of the ${needed} replicas needed to confirm its leadership, so it does not answer.`,
     );
@@ -187,11 +187,11 @@ function predictLeaderRead(facts: ReadFacts, client: ClientFrame, confirmed: boo
 /** The replicas whose answers count, coordinator first. */
 type Responders = readonly [ReplicaFrame, ...ReplicaFrame[]];
 
-/** Combines the first R answers with `together`, provided that the coordinator can reach R replicas. */
+/** Combines the first R answers with `combine`, provided that the coordinator can reach R replicas. */
 function predictQuorumRead(
   facts: ReadFacts,
   client: ClientFrame,
-  together: (facts: ReadFacts, took: Responders, answering: number) => ReadPrediction,
+  combine: (facts: ReadFacts, took: Responders, responders: number) => ReadPrediction,
 ): ReadPrediction {
   const coordinator = findQueriedReplica(facts, client);
   if ("reason" in coordinator) return coordinator;
@@ -202,34 +202,32 @@ function predictQuorumRead(
       `${shownName(replicaId)} reaches only ${reached} of the ${needed} replicas in a read quorum, so it cannot answer.`,
     );
   }
-  const others = answering.filter((replica) => replica !== coordinator);
-  return together(facts, [coordinator, ...others.slice(0, needed - 1)], reached);
+  const peers = answering.filter((replica) => replica !== coordinator);
+  return combine(facts, [coordinator, ...peers.slice(0, needed - 1)], reached);
 }
 
-function pickMostUpToDate({ config }: ReadFacts, took: Responders, answering: number): ReadPrediction {
+function pickMostUpToDate({ config }: ReadFacts, took: Responders, responders: number): ReadPrediction {
   const { rules } = config.cluster;
   const readQuorum = took.length;
-  const best = took.reduce((one, other) =>
-    compareVersions(other.status.appliedTo, one.status.appliedTo) > 0 ? other : one,
-  );
+  const newest = took.reduce((a, b) => (compareVersions(b.status.appliedTo, a.status.appliedTo) > 0 ? b : a));
   const name = shownName(took[0].replicaId);
   const ids = took.map(({ replicaId }) => replicaId);
-  const furthest = `${shownName(best.replicaId)} is the most up to date`;
-  const who =
+  const furthest = `${shownName(newest.replicaId)} is the most up to date`;
+  const subject =
     readQuorum === 1
       ? `${name} answers by itself: one answer is enough.`
-      : answering === readQuorum
+      : responders === readQuorum
         ? `${name} asks all replicas, but only ${formatNames(ids)} can answer; ${furthest}.`
         : `${name} asks all replicas and uses the first ${readQuorum} replies. If they come from ${formatNames(ids)}, ${furthest}.`;
-  const mayWait = rules.quorumReadWaits && took.some((replica) => hasMore(replica, best));
+  const mayWait = rules.quorumReadWaits && took.some((replica) => hasMore(replica, newest));
   const wait = mayWait ? " One of their logs has a newer entry, so the search waits until it is applied." : "";
-  return { replicaId: best.replicaId, reason: `${who}${wait}`, waits: mayWait ? "perhaps" : "no" };
+  return { replicaId: newest.replicaId, reason: `${subject}${wait}`, waits: mayWait ? "perhaps" : "no" };
 }
 
 /** The answer without a leader: the newest version of each item in the first R answers. */
-function predictLeaderlessMerge(facts: ReadFacts, took: Responders): ReadPrediction {
-  const readQuorum = took.length;
-  const [{ replicaId }] = took;
+function predictLeaderlessMerge(facts: ReadFacts, responders: Responders): ReadPrediction {
+  const readQuorum = responders.length;
+  const [{ replicaId }] = responders;
   const name = shownName(replicaId);
   if (forwardsSearches(facts.config.cluster))
     return {
@@ -245,17 +243,17 @@ function predictLeaderlessMerge(facts: ReadFacts, took: Responders): ReadPredict
   return { replicaId, reason, waits: readQuorum === 1 ? "no" : "perhaps" };
 }
 
-/** True when the log of `replica` has entries that `best` has not applied. */
-function hasMore({ lastLogTerm, lastLogIndex }: ReplicaFrame, best: ReplicaFrame): boolean {
-  return compareVersions({ term: lastLogTerm, logIndex: lastLogIndex }, best.status.appliedTo) > 0;
+/** True when the log of `replica` has entries that `newest` has not applied. */
+function hasMore({ lastLogTerm, lastLogIndex }: ReplicaFrame, newest: ReplicaFrame): boolean {
+  return compareVersions({ term: lastLogTerm, logIndex: lastLogIndex }, newest.status.appliedTo) > 0;
 }
 
 /** Predicts the replica that would answer a search of this client now, and the reason. */
 export function predictRead(frame: ReadFacts, clientId: ClientId): ReadPrediction {
-  const now = withCurrentMembers(frame);
+  const current = withCurrentMembers(frame);
   // Only voters answer reads. Other replicas redirect the client.
-  const facts = { ...now, replicas: filterVoters(now.replicas) };
-  const client = facts.clients.find((known) => known.clientId === clientId);
+  const facts = { ...current, replicas: filterVoters(current.replicas) };
+  const client = facts.clients.find((candidate) => candidate.clientId === clientId);
   if (client === undefined) return noAnswer(`There is no client ${shownName(clientId)}.`);
   return addRefreshWait(PREDICTORS[kindOfCluster(facts.config.cluster)].answer(facts, client), facts, client);
 }
@@ -269,8 +267,8 @@ function addRefreshWait(
   const status = replicas.find(({ replicaId }) => replicaId === prediction.replicaId)?.status;
   if (status?.refresh === undefined) return prediction;
   const { readPolicy } = config.cluster;
-  const needed = (readPolicy === "session" ? client.lastWrite : client.newestRead)?.logIndex ?? status.lastApplied;
-  if (status.refresh.searchableIndex >= needed) return prediction;
+  const minIndex = (readPolicy === "session" ? client.lastWrite : client.newestRead)?.logIndex ?? status.lastApplied;
+  if (status.refresh.searchableIndex >= minIndex) return prediction;
   const isCertain = readPolicy !== "bounded";
   const reason = `${prediction.reason} The search ${isCertain ? "waits" : "may wait"} for the next refresh.`;
   return { ...prediction, reason, waits: isCertain ? "yes" : "perhaps" };
@@ -283,14 +281,14 @@ function predictByPolicy(facts: ReadFacts, client: ClientFrame): ReadPrediction 
     return predictLeaderRead(facts, client, readPolicy === "linearizable");
   }
   if (readPolicy === "quorum") return predictQuorumRead(facts, client, pickMostUpToDate);
-  const found = findQueriedReplica(facts, client);
-  if ("reason" in found) return found;
-  const [name, me] = [shownName(found.replicaId), shownName(clientId)];
-  const place =
-    found.replicaId === client.home ? `${me}’s local replica is ${name}` : explainRouting(facts, client, name);
-  const wait = describeWait(facts, found, client);
-  const reason = wait === undefined ? `${place}, and ${POLICY_TEXT[readPolicy]}.` : `${place}. ${wait}`;
-  return { replicaId: found.replicaId, reason, waits: wait === undefined ? "no" : "yes" };
+  const target = findQueriedReplica(facts, client);
+  if ("reason" in target) return target;
+  const [name, clientName] = [shownName(target.replicaId), shownName(clientId)];
+  const routing =
+    target.replicaId === client.home ? `${clientName}’s local replica is ${name}` : explainRouting(facts, client, name);
+  const wait = describeWait(facts, target, client);
+  const reason = wait === undefined ? `${routing}, and ${POLICY_TEXT[readPolicy]}.` : `${routing}. ${wait}`;
+  return { replicaId: target.replicaId, reason, waits: wait === undefined ? "no" : "yes" };
 }
 
 /** The reason why a client has to wait for `replica`; undefined when it answers immediately. */
@@ -301,17 +299,17 @@ function describeWait(
 ): string | undefined {
   const { readPolicy, stalenessBound } = config.cluster;
   const { appliedTo, freshUntil } = replica.status;
-  const [name, me] = [shownName(replica.replicaId), shownName(client.clientId)];
+  const [name, clientName] = [shownName(replica.replicaId), shownName(client.clientId)];
   // A negative index means that the replica lacks even the initial data, which has index 0.
-  if (appliedTo.logIndex < 0) return `${name} started with an empty disk and needs a snapshot, so ${me} waits.`;
+  if (appliedTo.logIndex < 0) return `${name} started with an empty disk and needs a snapshot, so ${clientName} waits.`;
   if (readPolicy === "session") {
     if (compareVersions(appliedTo, client.lastWrite) >= 0) return undefined;
-    return `${name} has not applied ${me}’s own last write yet, so ${me} waits.`;
+    return `${name} has not applied ${clientName}’s own last write yet, so ${clientName} waits.`;
   }
   if (client.newestRead !== undefined && compareVersions(appliedTo, client.newestRead) < 0) {
-    return `${name} is behind what ${me} has already read, so ${me} waits.`;
+    return `${name} is behind what ${clientName} has already read, so ${clientName} waits.`;
   }
   if (readPolicy !== "bounded" || freshUntil >= virtualNow) return undefined;
-  const bound = formatDuration(stalenessBound);
-  return `${name} cannot confirm that it was up to date within the last ${bound}, so ${me} waits.`;
+  const boundText = formatDuration(stalenessBound);
+  return `${name} cannot confirm that it was up to date within the last ${boundText}, so ${clientName} waits.`;
 }

@@ -67,12 +67,12 @@ export const NO_RECOMMENDATIONS: RecommendationList = {
 
 function markOf(
   neighbour: JudgedNeighbour,
-  standing: SearchComparison["standing"][number] | undefined,
+  status: SearchComparison["standing"][number] | undefined,
   answer: ReplicaAnswer | undefined,
 ): RecommendationMark | undefined {
-  const mark = classifyReturnedItem(neighbour, standing, answer);
+  const mark = classifyReturnedItem(neighbour, status, answer);
   if (mark !== "lost") return mark;
-  return standing?.deleted === true ? "deleteLost" : "newerLost";
+  return status?.deleted === true ? "deleteLost" : "newerLost";
 }
 
 /** True when the recommendation is wrong, and not only changed by an unconfirmed write. */
@@ -89,9 +89,10 @@ function whyAbsent(
   id: string,
   cards: readonly RecommendationCard[],
 ): Absence {
-  if (answer.neighbours.some((found) => found.id === id)) return cards.some(isFault) ? "displaced" : "unconfirmed";
-  const loss = getLossMark(comparison.standing.find((known) => known.id === id));
-  const score = comparison.truth.find((known) => known.id === id)?.score;
+  if (answer.neighbours.some((neighbour) => neighbour.id === id))
+    return cards.some(isFault) ? "displaced" : "unconfirmed";
+  const loss = getLossMark(comparison.standing.find((entry) => entry.id === id));
+  const score = comparison.truth.find((entry) => entry.id === id)?.score;
   return classifyMissingItem(answer, id, { loss, k: comparison.k, score });
 }
 
@@ -102,17 +103,18 @@ export function buildRecommendations(
   itemId: string,
   k: number,
 ): RecommendationList {
-  const others = (found: readonly JudgedNeighbour[]) => found.filter(({ id }) => id !== itemId).slice(0, k);
-  const answer = comparison.answers.find((known) => known.replicaId === replicaId);
-  const truth = others(comparison.truth);
-  const shown = answer?.alive === true ? others(answer.neighbours) : [];
-  const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
+  const nearestOthers = (neighbours: readonly JudgedNeighbour[]) =>
+    neighbours.filter(({ id }) => id !== itemId).slice(0, k);
+  const answer = comparison.answers.find((entry) => entry.replicaId === replicaId);
+  const truth = nearestOthers(comparison.truth);
+  const shown = answer?.alive === true ? nearestOthers(answer.neighbours) : [];
+  const standings = new Map(comparison.standing.map((status) => [status.id, status]));
   const truths = new Map(comparison.truth.map(({ id, item }) => [id, item]));
   const cards = shown.map((neighbour) => {
     const { id, item } = neighbour;
     return { item, mark: markOf(neighbour, standings.get(id), answer), truth: truths.get(id) };
   });
-  const absent = truth.filter(({ id }) => !shown.some((other) => other.id === id)).map(({ item }) => item);
+  const absent = truth.filter(({ id }) => !shown.some((neighbour) => neighbour.id === id)).map(({ item }) => item);
   const absentAs = (reason: Absence) =>
     absent.filter(({ id }) => (answer === undefined ? "missing" : whyAbsent(comparison, answer, id, cards)) === reason);
   const [missing, displaced, skipped] = [absentAs("missing"), absentAs("displaced"), absentAs("skipped")];
@@ -137,11 +139,11 @@ export type ProductStatus = "known" | "deleted" | "unconfirmed" | "atRisk" | "lo
 
 /** The state of the product `itemId`, found by a search with its own embedding. */
 export function getProductStatus({ answers, standing }: SearchComparison, itemId: string): ProductStatus {
-  const known = standing.find(({ id }) => id === itemId);
-  if (known !== undefined) {
-    if (known.atRisk) return "atRisk";
-    if (known.lost) return known.deleted ? "deleteLost" : "lost";
-    return known.deleted ? "deleted" : "known";
+  const status = standing.find(({ id }) => id === itemId);
+  if (status !== undefined) {
+    if (status.atRisk) return "atRisk";
+    if (status.lost) return status.deleted ? "deleteLost" : "lost";
+    return status.deleted ? "deleted" : "known";
   }
   const isHeld = answers.some(({ alive, neighbours }) => alive && neighbours.some(({ id }) => id === itemId));
   return isHeld ? "unconfirmed" : "nowhere";
@@ -160,38 +162,38 @@ export function toPendingRecommendations(window: RecommendationList): Recommenda
   return { ...(window.state === "right" ? window : NO_RECOMMENDATIONS), state: "waits" };
 }
 
-function named(items: readonly Item[]): string {
-  const shown = items.slice(0, 2).map(({ payload }) => payload.name);
-  return items.length > 2 ? `${shown.join(", ")} and ${plural(items.length - 2, "more", "more")}` : formatList(shown);
+function formatNames(items: readonly Item[]): string {
+  const names = items.slice(0, 2).map(({ payload }) => payload.name);
+  return items.length > 2 ? `${names.join(", ")} and ${plural(items.length - 2, "more", "more")}` : formatList(names);
 }
 
-function markedAs(wanted: RecommendationMark, { cards }: RecommendationList): readonly Item[] {
-  return cards.filter(({ mark }) => mark === wanted).map(({ item }) => item);
+function markedAs(wantedMark: RecommendationMark, { cards }: RecommendationList): readonly Item[] {
+  return cards.filter(({ mark }) => mark === wantedMark).map(({ item }) => item);
 }
 
-/** Describes the most visible error that catching up will fix. `then` selects the past tense. */
-function describeStaleness(window: RecommendationList, then: boolean): string | undefined {
-  const [ghosts, old] = [markedAs("ghost", window), markedAs("outdated", window)];
+/** Describes the most visible error that catching up will fix. `isCaughtUp` selects the past tense. */
+function describeStaleness(window: RecommendationList, isCaughtUp: boolean): string | undefined {
+  const [ghosts, outdated] = [markedAs("ghost", window), markedAs("outdated", window)];
   const { missing } = window;
   if (ghosts.length > 0) {
-    const act = then ? "recommended" : "recommends";
-    return `it still ${act} ${named(ghosts)}, which ${ghosts.length === 1 ? "was" : "were"} deleted`;
+    const act = isCaughtUp ? "recommended" : "recommends";
+    return `it still ${act} ${formatNames(ghosts)}, which ${ghosts.length === 1 ? "was" : "were"} deleted`;
   }
-  if (old.length > 0) {
-    return `it ${then ? "showed" : "shows"} ${old.length === 1 ? "a stale version" : "stale versions"} of ${named(old)}`;
+  if (outdated.length > 0) {
+    return `it ${isCaughtUp ? "showed" : "shows"} ${outdated.length === 1 ? "a stale version" : "stale versions"} of ${formatNames(outdated)}`;
   }
-  return missing.length > 0 ? `it ${then ? "was" : "is"} missing ${named(missing)}` : undefined;
+  return missing.length > 0 ? `it ${isCaughtUp ? "was" : "is"} missing ${formatNames(missing)}` : undefined;
 }
 
 /** A fault that stays because an acknowledged write is lost, or awaits its rollback. */
 function describeLoss(window: RecommendationList): string | undefined {
   const [older, undeleted] = [markedAs("newerLost", window), markedAs("deleteLost", window)];
   const { lost } = window;
-  if (lost.length > 0) return `${named(lost)} ${lost.length === 1 ? "is" : "are"} permanently lost`;
-  if (older.length > 0) return `the acknowledged update of ${named(older)} is permanently lost`;
-  if (undeleted.length > 0) return `the acknowledged delete of ${named(undeleted)} is permanently lost`;
+  if (lost.length > 0) return `${formatNames(lost)} ${lost.length === 1 ? "is" : "are"} permanently lost`;
+  if (older.length > 0) return `the acknowledged update of ${formatNames(older)} is permanently lost`;
+  if (undeleted.length > 0) return `the acknowledged delete of ${formatNames(undeleted)} is permanently lost`;
   const atRisk = [...window.atRisk, ...markedAs("atRisk", window)];
-  return atRisk.length > 0 ? `the latest write of ${named(atRisk)} is at risk` : undefined;
+  return atRisk.length > 0 ? `the latest write of ${formatNames(atRisk)} is at risk` : undefined;
 }
 
 function describeCorrectResult({ cards, unconfirmed }: RecommendationList): string {
@@ -208,21 +210,21 @@ export function explainRecommendations(window: RecommendationList, replica: Repl
   if (window.state === "empty") return `${name} has nothing to recommend: ${whyEmpty(replica)}.`;
   if (window.state === "right" || window.state === "waits")
     return `${name} recommends ${describeCorrectResult(window)}.`;
-  const behind = replica.lagEntries;
-  const healing = describeStaleness(window, behind === 0);
-  if (healing !== undefined) {
-    if (behind > 0) return `${name} has not applied ${plural(behind, "write")}; ${healing}.`;
+  const lagEntries = replica.lagEntries;
+  const staleness = describeStaleness(window, lagEntries === 0);
+  if (staleness !== undefined) {
+    if (lagEntries > 0) return `${name} has not applied ${plural(lagEntries, "write")}; ${staleness}.`;
     // The answer is older than the known state of the replica, so the sentence describes both.
-    return `${describeStanding(replica)} now; when it was asked, ${healing}.`;
+    return `${describeStanding(replica)} now; when it was asked, ${staleness}.`;
   }
   const loss = describeLoss(window);
   if (loss !== undefined) return `${name}: ${loss}.`;
   const pending = [...window.unsearchable, ...markedAs("unsearchable", window)];
   if (pending.length > 0)
-    return `${name} has the latest change to ${named(pending)}, but has not refreshed its search index yet.`;
+    return `${name} has the latest change to ${formatNames(pending)}, but has not refreshed its search index yet.`;
   const { skipped, displaced } = window;
-  if (skipped.length === 0) return `${name} has ${named(displaced)}, but recommends something else instead.`;
-  return `${name} has ${named(skipped)}, but its approximate search misses ${skipped.length === 1 ? "it" : "them"}.`;
+  if (skipped.length === 0) return `${name} has ${formatNames(displaced)}, but recommends something else instead.`;
+  return `${name} has ${formatNames(skipped)}, but its approximate search misses ${skipped.length === 1 ? "it" : "them"}.`;
 }
 
 function describeStanding({ replicaId, role, term }: ReplicaSummary): string {

@@ -33,7 +33,9 @@ export function judgeReplicaSearch({ comparison, paths }: PairedSearch, id: Repl
   if (column === undefined || answer === undefined) return undefined;
   const marks = new Map([...rows, ...strangers].map(({ item, cells }) => [item.id, cells[slot]?.mark]));
   const { neighbours, alive } = answer;
-  const absent = alive ? comparison.truth.filter((match) => neighbours.every((found) => found.id !== match.id)) : [];
+  const absent = alive
+    ? comparison.truth.filter((match) => neighbours.every((neighbour) => neighbour.id !== match.id))
+    : [];
   const items = [...neighbours, ...absent].map(({ item, score }, position) => ({
     id: item.id,
     score,
@@ -52,20 +54,20 @@ function listResults({ neighbours }: ReplicaAnswer): readonly string[] {
 /** The two running replicas whose answers differ most; undefined if all running replicas return the same items. */
 export function findDisagreeingReplicas({ answers }: SearchComparison): ReplicaPair | undefined {
   const running = answers.filter(({ alive }) => alive);
-  let most: { readonly pair?: ReplicaPair; readonly count: number } = { count: 0 };
-  for (const [position, one] of running.entries()) {
-    for (const other of running.slice(position + 1)) {
-      const count = countUnsharedItems(listResults(one), listResults(other));
-      if (count > most.count) most = { pair: [one.replicaId, other.replicaId], count };
+  let best: { readonly pair?: ReplicaPair; readonly count: number } = { count: 0 };
+  for (const [position, first] of running.entries()) {
+    for (const second of running.slice(position + 1)) {
+      const count = countUnsharedItems(listResults(first), listResults(second));
+      if (count > best.count) best = { pair: [first.replicaId, second.replicaId], count };
     }
   }
-  return most.pair;
+  return best.pair;
 }
 
 /** Whether two replicas return the same items, in whatever version. Undefined unless both are running. */
 export function compareResults({ answers }: SearchComparison, pair: ReplicaPair): "same" | "different" | undefined {
-  const [one, other] = answers
+  const [first, second] = answers
     .filter(({ replicaId, alive }) => alive && pair.includes(replicaId))
     .map(({ neighbours }) => neighbours.map(({ id }) => id));
-  return one && other && (countUnsharedItems(one, other) === 0 ? "same" : "different");
+  return first && second && (countUnsharedItems(first, second) === 0 ? "same" : "different");
 }

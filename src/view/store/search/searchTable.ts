@@ -83,14 +83,14 @@ interface SearchTable {
   readonly hasShifted: boolean;
 }
 
-type Standing = SearchComparison["standing"][number];
+type ItemStatus = SearchComparison["standing"][number];
 
 export type LossMark = "atRisk" | "lost";
 
 /** Undefined if the cluster can still keep the item's newest acknowledged write. */
-export function getLossMark(standing: Standing | undefined): LossMark | undefined {
-  if (standing?.atRisk) return "atRisk";
-  return standing?.lost ? "lost" : undefined;
+export function getLossMark(status: ItemStatus | undefined): LossMark | undefined {
+  if (status?.atRisk) return "atRisk";
+  return status?.lost ? "lost" : undefined;
 }
 
 export function isLossMark(mark: SearchMark | undefined): mark is LossMark {
@@ -100,17 +100,17 @@ export function isLossMark(mark: SearchMark | undefined): mark is LossMark {
 /** The mark for an item that is in an answer; undefined if the answer is right about it. */
 export function classifyReturnedItem(
   { id, version }: JudgedNeighbour,
-  standing: Standing | undefined,
+  status: ItemStatus | undefined,
   { replaced = [], unsearchable = [] }: Pick<ReplicaAnswer, "replaced" | "unsearchable"> = {},
 ) {
-  if (standing === undefined) return "unconfirmed";
-  const order = replaced.includes(id) ? -1 : compareVersions(version, standing.version);
+  if (status === undefined) return "unconfirmed";
+  const order = replaced.includes(id) ? -1 : compareVersions(version, status.version);
   if (order > 0) return "unconfirmed";
-  if (order === 0 && !standing.deleted) return undefined;
-  const loss = getLossMark(standing);
+  if (order === 0 && !status.deleted) return undefined;
+  const loss = getLossMark(status);
   if (loss !== undefined) return loss;
   if (unsearchable.includes(id)) return "unsearchable";
-  return standing.deleted ? "ghost" : "outdated";
+  return status.deleted ? "ghost" : "outdated";
 }
 
 /** The items of one answer by their ids, each with its rank there. */
@@ -122,33 +122,33 @@ type RankedItems = ReadonlyMap<
 /** A row's item, with its ground truth. */
 interface ExpectedItem extends Pick<JudgedNeighbour, "id" | "score"> {
   readonly trueRank: number | undefined;
-  readonly standing: Standing | undefined;
+  readonly standing: ItemStatus | undefined;
 }
 
 function cellOf(
   { id, score, trueRank, standing }: ExpectedItem,
   answer: ReplicaAnswer,
-  places: RankedItems,
+  ranking: RankedItems,
   k: number,
 ): SearchCell {
   const { replicaId, alive } = answer;
-  const place = alive ? places.get(id) : undefined;
-  if (place === undefined) {
+  const ranked = alive ? ranking.get(id) : undefined;
+  if (ranked === undefined) {
     const isLacked = alive && trueRank !== undefined;
     const mark = isLacked ? classifyMissingItem(answer, id, { loss: getLossMark(standing), k, score }) : undefined;
     return { replicaId, alive, rank: undefined, mark, shift: 0, moved: false };
   }
-  const shift = trueRank === undefined ? 0 : place.rank - trueRank;
-  const mark = classifyReturnedItem(place.found, standing, answer);
+  const shift = trueRank === undefined ? 0 : ranked.rank - trueRank;
+  const mark = classifyReturnedItem(ranked.found, standing, answer);
   // When an item is at its true rank, no movement is visible. The items that passed it show it instead.
   return {
     replicaId,
     alive,
-    rank: place.rank,
-    score: place.found.score,
+    rank: ranked.rank,
+    score: ranked.found.score,
     mark,
     shift,
-    moved: place.moved && shift !== 0,
+    moved: ranked.moved && shift !== 0,
   };
 }
 
@@ -192,51 +192,51 @@ interface ReturnedItem {
  * Finds the fewest items whose removal leaves the rest in the correct order, preferring items with a wrong version or
  * rank. The quadratic longest-increasing-subsequence search is fast enough for k up to 50.
  */
-export function findReorderedItems(placed: readonly ReturnedItem[]): ReadonlySet<string> {
-  const best: { weight: number; from: number }[] = [];
+export function findReorderedItems(returned: readonly ReturnedItem[]): ReadonlySet<string> {
+  const chains: { weight: number; from: number }[] = [];
   let end = -1;
-  for (const [at, { trueRank, isTrue, isInPlace }] of placed.entries()) {
+  for (const [index, { trueRank, isTrue, isInPlace }] of returned.entries()) {
     let from = -1;
-    for (let before = 0; before < at; before += 1) {
-      if ((placed[before]?.trueRank ?? Infinity) > trueRank) continue;
-      if ((best[before]?.weight ?? 0) > (best[from]?.weight ?? 0)) from = before;
+    for (let before = 0; before < index; before += 1) {
+      if ((returned[before]?.trueRank ?? Infinity) > trueRank) continue;
+      if ((chains[before]?.weight ?? 0) > (chains[from]?.weight ?? 0)) from = before;
     }
     // Maximize the length first, then the number of correct versions, then the number of correct ranks.
     const weight = 1_000_000 + (isTrue ? 1_000 : 0) + (isInPlace ? 1 : 0);
-    best.push({ weight: (best[from]?.weight ?? 0) + weight, from });
-    if ((best[at]?.weight ?? 0) > (best[end]?.weight ?? 0)) end = at;
+    chains.push({ weight: (chains[from]?.weight ?? 0) + weight, from });
+    if ((chains[index]?.weight ?? 0) > (chains[end]?.weight ?? 0)) end = index;
   }
-  const moved = new Set(placed.map(({ id }) => id));
-  for (let at = end; at >= 0; at = best[at]?.from ?? -1) moved.delete(placed[at]?.id ?? "");
+  const moved = new Set(returned.map(({ id }) => id));
+  for (let index = end; index >= 0; index = chains[index]?.from ?? -1) moved.delete(returned[index]?.id ?? "");
   return moved;
 }
 
 /** The rank of each item in an answer, and whether the item moved. */
 function rankItems({ neighbours }: ReplicaAnswer, truth: ReadonlyMap<string, readonly [number, Version]>): RankedItems {
-  const placed = neighbours.flatMap(({ id, version }, at): readonly ReturnedItem[] => {
-    const known = truth.get(id);
-    if (known === undefined) return [];
-    const [trueRank, trueVersion] = known;
-    return [{ id, trueRank, isTrue: compareVersions(version, trueVersion) === 0, isInPlace: trueRank === at + 1 }];
+  const returned = neighbours.flatMap(({ id, version }, index): readonly ReturnedItem[] => {
+    const trueEntry = truth.get(id);
+    if (trueEntry === undefined) return [];
+    const [trueRank, trueVersion] = trueEntry;
+    return [{ id, trueRank, isTrue: compareVersions(version, trueVersion) === 0, isInPlace: trueRank === index + 1 }];
   });
-  const moved = findReorderedItems(placed);
-  return new Map(neighbours.map((found, at) => [found.id, { found, rank: at + 1, moved: moved.has(found.id) }]));
+  const moved = findReorderedItems(returned);
+  return new Map(neighbours.map((found, index) => [found.id, { found, rank: index + 1, moved: moved.has(found.id) }]));
 }
 
 function findUnexpectedItems(comparison: SearchComparison): readonly JudgedNeighbour[] {
-  const known = new Set(comparison.truth.map(({ id }) => id));
+  const trueIds = new Set(comparison.truth.map(({ id }) => id));
   const best = new Map<string, { readonly rank: number; readonly neighbour: JudgedNeighbour }>();
   for (const { alive, neighbours } of comparison.answers) {
     if (!alive) continue;
     for (const [rank, neighbour] of neighbours.entries()) {
       const before = best.get(neighbour.id);
-      if (!known.has(neighbour.id) && (before === undefined || rank < before.rank)) {
+      if (!trueIds.has(neighbour.id) && (before === undefined || rank < before.rank)) {
         best.set(neighbour.id, { rank, neighbour });
       }
     }
   }
   return [...best.values()]
-    .sort((one, other) => one.rank - other.rank || (one.neighbour.id < other.neighbour.id ? -1 : 1))
+    .sort((a, b) => a.rank - b.rank || (a.neighbour.id < b.neighbour.id ? -1 : 1))
     .map(({ neighbour }) => neighbour);
 }
 
@@ -248,7 +248,7 @@ function countRecalled(rows: readonly SearchRow[], slot: number): number {
 /** The faults in one answer. They are counted over all rows, because missing items have rows too. */
 function countFaults(rows: readonly SearchRow[], slot: number): SearchFaults {
   const cells = rows.flatMap((row) => row.cells[slot] ?? []);
-  const count = (wanted: SearchMark) => cells.filter(({ mark }) => mark === wanted).length;
+  const count = (target: SearchMark) => cells.filter(({ mark }) => mark === target).length;
   return {
     missing: count("missing"),
     unsearchable: count("unsearchable"),
@@ -273,24 +273,24 @@ export function rowHasDifference({ cells, rank }: SearchRow): boolean {
   return rank === undefined || cells.some(({ mark, moved }) => mark !== undefined || moved);
 }
 
-/** The sentence in place of `hidden` rows without differences, when only differences are shown. */
-export function describeHiddenRows(hidden: number, running: number): string {
-  const [rows, them] = hidden === 1 ? ["row is", "it"] : ["rows are", "them"];
-  const why =
+/** The sentence in place of `hiddenCount` rows without differences, when only differences are shown. */
+export function describeHiddenRows(hiddenCount: number, running: number): string {
+  const [rows, pronoun] = hiddenCount === 1 ? ["row is", "it"] : ["rows are", "them"];
+  const reason =
     running === 0
       ? "no replica is running"
       : running === 1
-        ? `the only running replica is correct about ${them}`
-        : `the running replicas agree on ${them}`;
-  return `${hidden} ${rows} not shown: ${why}.`;
+        ? `the only running replica is correct about ${pronoun}`
+        : `the running replicas agree on ${pronoun}`;
+  return `${hiddenCount} ${rows} not shown: ${reason}.`;
 }
 
 /** Compares the answers of all replicas item by item, and marks their faults. */
 export function buildSearchTable(comparison: SearchComparison): SearchTable {
   const { truth, answers, k } = comparison;
-  const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
-  const trueRanks = new Map(truth.map(({ id, version }, at) => [id, [at + 1, version] as const]));
-  const placed = answers.map((answer) => ({ answer, places: rankItems(answer, trueRanks) }));
+  const standings = new Map(comparison.standing.map((status) => [status.id, status]));
+  const trueRanks = new Map(truth.map(({ id, version }, index) => [id, [index + 1, version] as const]));
+  const rankings = answers.map((answer) => ({ answer, places: rankItems(answer, trueRanks) }));
   const rowOf = ({ item, score }: JudgedNeighbour, rank: number | undefined): SearchRow => {
     const sought = {
       id: item.id,
@@ -298,33 +298,37 @@ export function buildSearchTable(comparison: SearchComparison): SearchTable {
       trueRank: rank,
       standing: getGroundTruth(standings, item, rank !== undefined),
     };
-    return { item, score, rank, cells: placed.map(({ answer, places }) => cellOf(sought, answer, places, k)) };
+    return { item, score, rank, cells: rankings.map(({ answer, places }) => cellOf(sought, answer, places, k)) };
   };
-  const rows = truth.map((neighbour, at) => rowOf(neighbour, at + 1));
+  const rows = truth.map((neighbour, index) => rowOf(neighbour, index + 1));
   const strangers = findUnexpectedItems(comparison).map((neighbour) => rowOf(neighbour, undefined));
-  const all = [...rows, ...strangers];
-  const cells = all.flatMap((row) => row.cells);
-  const used = new Set(cells.map(({ mark }) => mark));
+  const allRows = [...rows, ...strangers];
+  const cells = allRows.flatMap((row) => row.cells);
+  const usedMarks = new Set(cells.map(({ mark }) => mark));
   return {
     columns: answers.map(({ replicaId, alive }, slot) => ({
       replicaId,
       alive,
       recall: countRecalled(rows, slot),
-      faults: countFaults(all, slot),
+      faults: countFaults(allRows, slot),
     })),
     rows,
     strangers,
     outOf: rows.length,
-    marks: SEARCH_MARKS.filter((mark) => used.has(mark)),
+    marks: SEARCH_MARKS.filter((mark) => usedMarks.has(mark)),
     hasMoved: cells.some(({ moved }) => moved),
     hasShifted: cells.some(({ moved, shift }) => !moved && shift !== 0),
   };
 }
 
 /** The true state of an item. An item of the true answer that no replica returned has its own version. */
-function getGroundTruth(standings: ReadonlyMap<string, Standing>, item: Item, isTrue: boolean): Standing | undefined {
-  const known = standings.get(item.id);
-  if (known !== undefined || !isTrue) return known;
+function getGroundTruth(
+  standings: ReadonlyMap<string, ItemStatus>,
+  item: Item,
+  isTrue: boolean,
+): ItemStatus | undefined {
+  const status = standings.get(item.id);
+  if (status !== undefined || !isTrue) return status;
   return { id: item.id, version: item.version, deleted: false, lost: false };
 }
 
@@ -344,9 +348,9 @@ const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
 /** The faults of one answer in a few words: "2 missing, 1 stale". */
 export function summarizeSearchFaults({ alive, faults }: Pick<SearchColumn, "alive" | "faults">): string {
   if (!alive) return "down";
-  const parts = faultNames.flatMap(([fault, one, more]) => {
+  const parts = faultNames.flatMap(([fault, singular, plural]) => {
     const count = faults[fault];
-    return count === 0 ? [] : [`${count} ${count === 1 ? one : more}`];
+    return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
   });
   return parts.length === 0 ? "correct" : parts.join(", ");
 }

@@ -19,7 +19,7 @@ export function findWhyQuestion(
   id: string,
   feed: readonly ClusterEvent[],
 ): WhyQuestion | undefined {
-  const version = standing.find((known) => known.id === id)?.version;
+  const version = standing.find((entry) => entry.id === id)?.version;
   // A write that some disk still has is not in the feed as lost yet.
   if (isLossMark(mark))
     return (

@@ -18,11 +18,11 @@ export interface RoutedCommand {
 /** The groups of a partition. All machines that are in no group are added to the largest one. */
 export function withRemainingMembers(
   groups: readonly (readonly Address[])[],
-  all: readonly Address[],
+  addresses: readonly Address[],
 ): readonly (readonly Address[])[] {
-  const rest = all.filter((one) => !groups.some((group) => group.includes(one)));
-  const largest = groups.reduce<readonly Address[]>((most, group) => (group.length > most.length ? group : most), []);
-  return groups.map((group) => (group === largest ? [...group, ...rest] : group));
+  const unlisted = addresses.filter((address) => !groups.some((group) => group.includes(address)));
+  const largest = groups.reduce<readonly Address[]>((best, group) => (group.length > best.length ? group : best), []);
+  return groups.map((group) => (group === largest ? [...group, ...unlisted] : group));
 }
 
 /** Replaces the visible shard's replica ids with the ids of their machines. */
@@ -34,8 +34,8 @@ function retargetToMachines(command: Command, { shards, shown, machines }: Shard
     case "partition": {
       const groups = command.groups.map((group) => group.map(placeOf));
       // A single group is isolated from all other machines, including those that do not host this shard.
-      const all = machines.map(({ id }) => id);
-      return { ...command, groups: groups.length < 2 ? groups : withRemainingMembers(groups, all) };
+      const machineIds = machines.map(({ id }) => id);
+      return { ...command, groups: groups.length < 2 ? groups : withRemainingMembers(groups, machineIds) };
     }
     case "cut":
     case "restore":
@@ -56,11 +56,11 @@ function withController(command: UserCommand, { shards }: ShardedClusterFrame): 
 }
 
 /** Addresses a user's command to the right machines or shard. In an unsharded run the command is unchanged. */
-export function routeCommand(shown: ShardSelection, command: UserCommand): RoutedCommand {
-  const { sharded } = shown;
+export function routeCommand(selection: ShardSelection, command: UserCommand): RoutedCommand {
+  const { sharded } = selection;
   if (sharded === undefined) return { command };
-  const meant = withController(command, sharded);
-  if (isShardOverview(shown)) return { command: meant };
+  const resolved = withController(command, sharded);
+  if (isShardOverview(selection)) return { command: resolved };
   if (isForOneShard(command)) return { command, shard: sharded.shown };
-  return meant.kind === "nextMessage" ? { command } : { command: retargetToMachines(meant, sharded) };
+  return resolved.kind === "nextMessage" ? { command } : { command: retargetToMachines(resolved, sharded) };
 }

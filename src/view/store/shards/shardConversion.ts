@@ -41,8 +41,8 @@ function findReasonAgainstShards(
   { cluster }: RunConfig,
   features: readonly (Feature | undefined)[],
 ): string | undefined {
-  const sharded = { cluster, shards: DEFAULT_SHARDS };
-  return features.flatMap((feature) => (feature && findShardingGap(feature, sharded)) ?? [])[0]?.reason;
+  const config = { cluster, shards: DEFAULT_SHARDS };
+  return features.flatMap((feature) => (feature && findShardingGap(feature, config)) ?? [])[0]?.reason;
 }
 
 /** Explains why the cluster cannot be sharded, or returns undefined if it can. */
@@ -79,8 +79,8 @@ function shardsFor(replicaCount: number): ShardsConfig {
 export function convertToSharded(inputs: RunInputs, at: Micros): RunInputs {
   const shards = shardsFor(inputs.config.cluster.replicaCount);
   const machines = replicaIds(shards.machines);
-  const repeated = getShardedReplayBlocker(inputs) === undefined ? selectReplayableCommands(inputs, at) : [];
-  const commands = repeated.map((timed): TimedCommand => {
+  const replayed = getShardedReplayBlocker(inputs) === undefined ? selectReplayableCommands(inputs, at) : [];
+  const commands = replayed.map((timed): TimedCommand => {
     const { command } = timed;
     if (isForOneShard(command)) return { ...timed, shard: 0 };
     if (command.kind !== "partition" || command.groups.length < 2) return timed;
@@ -131,8 +131,8 @@ function toUnshardedCommand({ command, shard }: TimedCommand, config: RunConfig)
     const { byZone: _, ...plan } = command.plan;
     return { ...command, plan };
   }
-  const kept = restrictCommand(command, count);
-  return kept?.kind === "partition" && kept.groups.flat().every(isClient) ? undefined : kept;
+  const restricted = restrictCommand(command, count);
+  return restricted?.kind === "partition" && restricted.groups.flat().every(isClient) ? undefined : restricted;
 }
 
 /** Converts a sharded run to a single replica group that holds every item. */
@@ -141,8 +141,8 @@ export function convertToUnsharded(inputs: RunInputs, at: Micros): RunInputs {
   const network = restrictNetwork(config.network, config.cluster.replicaCount);
   const commands = selectReplayableCommands(inputs, at).flatMap((timed): readonly TimedCommand[] => {
     const command = toUnshardedCommand(timed, config);
-    const { shard: _one, original: _was, ifInZone: _zones, ...kept } = timed;
-    return command === undefined ? [] : [{ ...kept, command }];
+    const { shard: _one, original: _was, ifInZone: _zones, ...rest } = timed;
+    return command === undefined ? [] : [{ ...rest, command }];
   });
   return { ...inputs, config: fitController({ ...config, network }), commands };
 }

@@ -47,7 +47,7 @@ interface ShardAnswer {
 
 function predictShardRead({ facts, targets }: ShardComparison, client: ClientId): ReadPrediction {
   const predictAt = (readsAt: ReplicaId): ReadPrediction =>
-    predictRead({ ...facts, clients: facts.clients.map((one) => ({ ...one, readsAt })) }, client);
+    predictRead({ ...facts, clients: facts.clients.map((entry) => ({ ...entry, readsAt })) }, client);
   const attempts = targets.map(predictAt);
   const answered = attempts.filter(({ replicaId }) => replicaId !== undefined);
   return answered.find(({ waits }) => waits !== "yes") ?? answered[0] ?? attempts[0] ?? predictRead(facts, client);
@@ -64,14 +64,14 @@ function findFault(
   return status.conditions.paused ? { name, state: "paused" } : undefined;
 }
 
-function previewShard(own: ShardComparison, { client, at }: ShardedComparison): ShardAnswer {
-  const { shard, exclusion, facts, comparison } = own;
+function previewShard(shardSearch: ShardComparison, { client, at }: ShardedComparison): ShardAnswer {
+  const { shard, exclusion, facts, comparison } = shardSearch;
   if (exclusion === "notAsked") return { shard, neighbours: [], marked: [] };
-  const { replicaId, reason, waits } = predictShardRead(own, client);
+  const { replicaId, reason, waits } = predictShardRead(shardSearch, client);
   const isAnswered = exclusion === undefined && replicaId !== undefined && waits !== "yes";
   const answer = isAnswered ? getAnswerViaReplica(comparison, facts, replicaId) : undefined;
   const replicas = facts.replicas.filter(({ membership }) => membership !== "left");
-  const faults = replicas.flatMap((replica) => findFault(own, client, replica) ?? []);
+  const faults = replicas.flatMap((replica) => findFault(shardSearch, client, replica) ?? []);
   const part: PreviewPart = {
     shard,
     outcome: exclusion ?? (answer ? "answered" : "silent"),
@@ -104,9 +104,9 @@ function explainAbsence(answer: ShardAnswer | undefined, id: string): MissedNeig
   return mark === "unsearchable" || mark === "skipped" ? mark : undefined;
 }
 
-export function buildShardPreview(compared: ShardedComparison): ShardPreview {
-  const { at, client, k, partialAnswers, shards } = compared;
-  const answers = shards.map((own) => nameAsListed(own.names, () => previewShard(own, compared)));
+export function buildShardPreview(shardedSearch: ShardedComparison): ShardPreview {
+  const { at, client, k, partialAnswers, shards } = shardedSearch;
+  const answers = shards.map((part) => nameAsListed(part.names, () => previewShard(part, shardedSearch)));
   const parts = answers.flatMap(({ part }) => part ?? []);
   const afterWaiting = parts.map((part): AnswerPart => (part.waits ? { ...part, outcome: "answered" } : part));
   const outcome = mergeOutcomes(afterWaiting, partialAnswers);
@@ -116,12 +116,12 @@ export function buildShardPreview(compared: ShardedComparison): ShardPreview {
   );
   const search = { number: 0, client, askedAt: at, endedAt: at, outcome, parts };
   if (outcome === "none") return { ...search, neighbours: [], items: { returned: [], best } };
-  const found = mergeNeighbours(answers, k);
+  const merged = mergeNeighbours(answers, k);
   return {
     ...search,
-    neighbours: found.map(({ item: _, ...one }) => ({ ...one, ...judgeFound(answers[one.shard], one.id) })),
+    neighbours: merged.map(({ item: _, ...hit }) => ({ ...hit, ...judgeFound(answers[hit.shard], hit.id) })),
     missing: best.flatMap(({ id, shard }) => {
-      const why = found.some((one) => one.id === id) ? undefined : explainAbsence(answers[shard], id);
+      const why = merged.some((hit) => hit.id === id) ? undefined : explainAbsence(answers[shard], id);
       return why === undefined ? [] : { id, shard, why };
     }),
     losses: new Map(
@@ -130,6 +130,6 @@ export function buildShardPreview(compared: ShardedComparison): ShardPreview {
       ),
     ),
     truth: best.map(({ id, shard }) => ({ id, shard })),
-    items: { returned: found.map(({ item }) => item), best },
+    items: { returned: merged.map(({ item }) => item), best },
   };
 }

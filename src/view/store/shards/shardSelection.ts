@@ -53,7 +53,7 @@ const TROUBLES: readonly ((shard: ShardFrame) => number)[] = [
 
 /** The shard that is in the most serious trouble, or else the first shard. */
 function findTroubledShard({ shards }: ShardedClusterFrame): number {
-  const amounts = TROUBLES.map((measure) => shards.map(measure)).find((all) => Math.max(...all) > 0);
+  const amounts = TROUBLES.map((measure) => shards.map(measure)).find((values) => Math.max(...values) > 0);
   return amounts?.indexOf(Math.max(...amounts)) ?? 0;
 }
 

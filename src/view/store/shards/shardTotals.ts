@@ -11,18 +11,18 @@ import { createTimelineMark } from "../timeline/timeSeries.ts";
 
 function marksOf({ commands }: ShardedClusterFrame): readonly LaneMark[] {
   return commands.flatMap(({ at, command, shard, script, isRandom }, sequence) => {
-    const aimed = command.kind === "aimed";
-    const done = aimed ? { ...command.verb, replicaId: command.was ?? replicaId(1) } : command;
-    if (done.kind === "leftOut" || done.kind === "nextMessage") return [];
-    const by = isRandom ? { by: "gameDay" as const } : script === true ? { by: "script" as const } : {};
+    const isAimed = command.kind === "aimed";
+    const resolved = isAimed ? { ...command.verb, replicaId: command.was ?? replicaId(1) } : command;
+    if (resolved.kind === "leftOut" || resolved.kind === "nextMessage") return [];
+    const origin = isRandom ? { by: "gameDay" as const } : script === true ? { by: "script" as const } : {};
     const mark = createTimelineMark({
       at,
       sequence,
       source: "world",
-      fact: { kind: "commandDone", command: done, ...by },
+      fact: { kind: "commandDone", command: resolved, ...origin },
     });
-    const label = done.kind === "addMachine" ? "joins" : done.kind === "removeMachine" ? "leaves" : mark?.label;
-    return mark === undefined ? [] : [{ ...mark, ofStore: { shard, isAimed: aimed }, ...(label && { label }) }];
+    const label = resolved.kind === "addMachine" ? "joins" : resolved.kind === "removeMachine" ? "leaves" : mark?.label;
+    return mark === undefined ? [] : [{ ...mark, ofStore: { shard, isAimed }, ...(label && { label }) }];
   });
 }
 
@@ -34,20 +34,20 @@ export function aggregateShards(
 ): Pick<Frame, "counters" | "doomedWrites" | "pendingLosses" | "stranded" | "verdicts" | "cuts"> &
   Pick<RunState, "allShards"> {
   const { counters, virtualNow, travelled } = frame;
-  const sum = (of: (counters: Counters) => number) =>
-    sharded.shards.reduce((total, shard) => total + of(shard.counters), 0);
+  const sum = (select: (counters: Counters) => number) =>
+    sharded.shards.reduce((total, shard) => total + select(shard.counters), 0);
   // After rewinding, a frame lacks later history, so keep what is already known.
   const isSame = before.runId === frame.runId && before.travelled.branch === travelled.branch;
-  const known = isSame && virtualNow < travelled.end ? before.allShards : undefined;
+  const previous = isSame && virtualNow < travelled.end ? before.allShards : undefined;
   const leaders = sharded.shards.map(({ leaderships, copies }, shard) =>
     leaderships.map((span) => {
       const { replicaId: copy, from } = span;
-      const replaced = sharded.rebuilt.find((one) => one.shard === shard && one.lost === copy);
-      const now = copies[slotOf(copy)]?.machine ?? replaced?.from ?? copy;
-      return { ...span, machine: machineAt(sharded.arrived, { shard, copy }, from, now) };
+      const rebuild = sharded.rebuilt.find((event) => event.shard === shard && event.lost === copy);
+      const machine = copies[slotOf(copy)]?.machine ?? rebuild?.from ?? copy;
+      return { ...span, machine: machineAt(sharded.arrived, { shard, copy }, from, machine) };
     }),
   );
-  const stranded = sharded.shards.reduce((total, shard) => total + (shard.stranded?.count ?? 0), 0);
+  const strandedCount = sharded.shards.reduce((total, shard) => total + (shard.stranded?.count ?? 0), 0);
   return {
     counters: {
       ...counters,
@@ -57,12 +57,12 @@ export function aggregateShards(
     },
     doomedWrites: sharded.shards.reduce((total, { doomedWrites }) => total + doomedWrites, 0),
     pendingLosses: sharded.shards.reduce((total, { pendingLosses }) => total + pendingLosses, 0),
-    stranded: stranded === 0 ? undefined : { count: stranded, holders: [] },
+    stranded: strandedCount === 0 ? undefined : { count: strandedCount, holders: [] },
     verdicts: sharded.verdicts,
     cuts: sharded.cuts,
     allShards: {
       worst: findWorstShards(sharded),
-      ...(known ?? { leaders, marks: marksOf(sharded) }),
+      ...(previous ?? { leaders, marks: marksOf(sharded) }),
     },
   };
 }
@@ -72,10 +72,10 @@ export function aggregateShards(
  * anomaly.
  */
 function findWorstShards({ shards }: ShardedClusterFrame): readonly string[] {
-  const named = (isBad: (shard: ShardedClusterFrame["shards"][number]) => boolean) =>
-    shards.flatMap((shard, at) => (isBad(shard) ? [shardName(at)] : []));
-  const broken = named((shard) => shard.broken.some(({ brokenPromise }) => brokenPromise));
-  if (broken.length > 0) return broken;
-  const lossy = named((shard) => shard.counters.acknowledgedWritesLost + shard.doomedWrites > 0);
-  return lossy.length > 0 ? lossy : named((shard) => shard.broken.length > 0);
+  const namesWhere = (isBad: (shard: ShardedClusterFrame["shards"][number]) => boolean) =>
+    shards.flatMap((shard, index) => (isBad(shard) ? [shardName(index)] : []));
+  const violating = namesWhere((shard) => shard.broken.some(({ brokenPromise }) => brokenPromise));
+  if (violating.length > 0) return violating;
+  const lossy = namesWhere((shard) => shard.counters.acknowledgedWritesLost + shard.doomedWrites > 0);
+  return lossy.length > 0 ? lossy : namesWhere((shard) => shard.broken.length > 0);
 }

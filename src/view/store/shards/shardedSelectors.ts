@@ -25,12 +25,12 @@ export type MachineSummary = ShardedClusterFrame["machines"][number] & {
 /** Lists the machines with the shards that each one hosts and leads. */
 export function summarizeMachines({ machines, shards }: ShardedClusterFrame): readonly MachineSummary[] {
   return machines.map((machine) => {
-    const here = shards.flatMap(({ copies, leader }, shard) => {
+    const hosted = shards.flatMap(({ copies, leader }, shard) => {
       const slot = copies.findIndex((copy) => copy.machine === machine.id);
       return slot < 0 ? [] : [{ shard, isLeader: leader !== undefined && slotOf(leader) === slot }];
     });
-    const leads = here.filter(({ isLeader }) => isLeader).map(({ shard }) => shard);
-    return { ...machine, shards: here.map(({ shard }) => shard), leads };
+    const leads = hosted.filter(({ isLeader }) => isLeader).map(({ shard }) => shard);
+    return { ...machine, shards: hosted.map(({ shard }) => shard), leads };
   });
 }
 
@@ -48,12 +48,12 @@ export function getRunningMachinesInZone(sharded: ShardedClusterFrame, zone: str
 /** The machine that the key K kills: the one with most leaders, else the one that took the shown shard's last write. */
 export function pickMachineToKill({ sharded, lanes }: Pick<RunState, "sharded" | "lanes">): MachineId | undefined {
   if (sharded === undefined) return undefined;
-  const up = summarizeMachines(sharded).filter(({ isUp, shards }) => isUp && shards.length > 0);
-  const most = Math.max(0, ...up.map(({ leads }) => leads.length));
-  if (most > 0) return up.find(({ leads }) => leads.length === most)?.id;
+  const running = summarizeMachines(sharded).filter(({ isUp, shards }) => isUp && shards.length > 0);
+  const maxLeads = Math.max(0, ...running.map(({ leads }) => leads.length));
+  if (maxLeads > 0) return running.find(({ leads }) => leads.length === maxLeads)?.id;
   const writer = lanes.writes.at(-1)?.writer;
   const last = writer === undefined ? undefined : sharded.shards[sharded.shown]?.copies[slotOf(writer)]?.machine;
-  return (up.find(({ id }) => id === last) ?? up[0])?.id;
+  return (running.find(({ id }) => id === last) ?? running[0])?.id;
 }
 
 /** The term of a shard's leader; undefined while the shard has no leader. */
@@ -101,8 +101,8 @@ export function getShardBlockedLinks(
     const slot = copies.findIndex(({ machine }) => machine === member);
     return !isReplica(member) ? member : slot < 0 ? undefined : replicaId(slot + 1);
   };
-  return cuts.flatMap((cut) => {
-    const [from, to] = [copyOn(cut.from), copyOn(cut.to)];
+  return cuts.flatMap((link) => {
+    const [from, to] = [copyOn(link.from), copyOn(link.to)];
     return from === undefined || to === undefined ? [] : [{ from, to }];
   });
 }
@@ -117,9 +117,9 @@ export function findPartitionSides({
 }: Pick<ShardedClusterFrame, "machines" | "cuts">): readonly (readonly MachineId[])[] {
   const sides: MachineId[][] = [];
   for (const { id } of machines) {
-    const near = sides.filter((side) => side.some((other) => isConnected(cuts, id, other)));
-    for (const side of near) sides.splice(sides.indexOf(side), 1);
-    sides.push([...near.flat(), id]);
+    const reachable = sides.filter((side) => side.some((replica) => isConnected(cuts, id, replica)));
+    for (const side of reachable) sides.splice(sides.indexOf(side), 1);
+    sides.push([...reachable.flat(), id]);
   }
   const rank = (side: readonly MachineId[]): number => Number(side.some((id) => isConnected(cuts, id, CONTROLLER)));
   const countLostClients = ([first]: readonly MachineId[]): number =>
@@ -142,11 +142,11 @@ export function findPartitionSides({
 export function withAttachedClients(
   machines: readonly MachineId[],
   clients: readonly ClientId[],
-  { machines: all }: Pick<ShardedClusterFrame, "machines">,
+  { machines: allMachines }: Pick<ShardedClusterFrame, "machines">,
 ): readonly Address[] {
   const isBeside = (client: ClientId) => {
-    const place = clientSlotOf(client) % all.length;
-    const { id } = all.find((machine) => slotOf(machine.id) >= place) ?? all[0] ?? {};
+    const slot = clientSlotOf(client) % allMachines.length;
+    const { id } = allMachines.find((machine) => slotOf(machine.id) >= slot) ?? allMachines[0] ?? {};
     return machines.some((machine) => machine === id);
   };
   return [...machines, ...clients.filter(isBeside)];

@@ -45,9 +45,9 @@ function perReplica(
 function series(facts: ExportedFacts, intervals: readonly IntervalStats[]): readonly Metric[] {
   const { lanes } = facts;
   const help = selectClusterKindText(facts).series;
-  const quantile = (which: "p50" | "p99", label: string) =>
+  const quantile = (field: "p50" | "p99", label: string) =>
     intervals.flatMap(({ at, ...values }) => {
-      const value = values[which];
+      const value = values[field];
       return value === undefined ? [] : [{ at, labels: { quantile: label }, value: toSeconds(value) }];
     });
   return [
@@ -55,7 +55,7 @@ function series(facts: ExportedFacts, intervals: readonly IntervalStats[]): read
       name: "replication_lag_seconds",
       kind: "gauge",
       help: help.lag,
-      values: perReplica(lanes.samples.map(({ at, lag }) => ({ at, values: lag.map((one) => one / 1_000_000) }))),
+      values: perReplica(lanes.samples.map(({ at, lag }) => ({ at, values: lag.map((value) => value / 1_000_000) }))),
     },
     {
       name: "replication_queue_depth",
@@ -134,15 +134,15 @@ function totals(facts: ExportedFacts): readonly Metric[] {
 /** The current replication health of a sharded cluster. */
 function collectShardMetrics({ sharded, virtualNow }: ExportedFacts): readonly Metric[] {
   if (sharded === undefined) return [];
-  const now = (name: string, kind: Metric["kind"], help: string, { length }: readonly unknown[]) =>
+  const snapshot = (name: string, kind: Metric["kind"], help: string, { length }: readonly unknown[]) =>
     single(virtualNow, kind, name, help, length);
   const strengths = sharded.shards.map(({ strength }) => strength);
   const short = strengths.filter(({ together, voters }) => together < voters);
   const stopped = strengths.filter(({ together, needed, isBlocked }) => together < needed || isBlocked);
   return [
-    now("shards_underreplicated", "gauge", "Shards with a replica that is down, paused or isolated.", short),
-    now("shards_unavailable", "gauge", "Shards with too few connected replicas to accept writes.", stopped),
-    now("replicas_rebuilt_total", "counter", "Replicas rebuilt to replace lost ones.", sharded.rebuilt),
+    snapshot("shards_underreplicated", "gauge", "Shards with a replica that is down, paused or isolated.", short),
+    snapshot("shards_unavailable", "gauge", "Shards with too few connected replicas to accept writes.", stopped),
+    snapshot("replicas_rebuilt_total", "counter", "Replicas rebuilt to replace lost ones.", sharded.rebuilt),
   ];
 }
 

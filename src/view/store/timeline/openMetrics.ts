@@ -28,26 +28,26 @@ function pointLines(name: string, values: readonly MetricSample[], zero: number)
 
 /** Values by their labels: the format allows each group only once. The quantiles of a summary belong to one group. */
 function groupByLabels({ values }: Metric): ReadonlyMap<string, readonly MetricSample[]> {
-  const found = new Map<string, MetricSample[]>();
+  const groups = new Map<string, MetricSample[]>();
   for (const value of values) {
     const { quantile: _, ...labels } = value.labels;
     const key = labelText(labels);
-    const own = found.get(key);
-    if (own === undefined) found.set(key, [value]);
-    else own.push(value);
+    const samples = groups.get(key);
+    if (samples === undefined) groups.set(key, [value]);
+    else samples.push(value);
   }
-  return found;
+  return groups;
 }
 
 function familyLines(metric: Metric, zero: number): readonly string[] {
   const { name, kind, help } = metric;
   const family = kind === "counter" ? name.replace(COUNTER_SUFFIX, "") : name;
-  const unit = UNITS.find((known) => family.endsWith(`_${known}`));
+  const unit = UNITS.find((suffix) => family.endsWith(`_${suffix}`));
   return [
     `# TYPE ${family} ${kind}`,
     ...(unit === undefined ? [] : [`# UNIT ${family} ${unit}`]),
     `# HELP ${family} ${help}`,
-    ...[...groupByLabels(metric).values()].flatMap((own) => pointLines(name, own, zero)),
+    ...[...groupByLabels(metric).values()].flatMap((samples) => pointLines(name, samples, zero)),
   ];
 }
 

@@ -41,13 +41,13 @@ export const EMPTY_LANES: LaneSeries = { samples: [], recalls: [], writes: [], l
 
 export type LaneUpdate = Pick<Frame, "lanes" | "recalls" | "writes" | "leaderships" | "events">;
 
-/** The history with the content of `news` added, within `bounds`. Without anything new, it stays the same object. */
-export function appendLanes(series: LaneSeries, news: LaneUpdate, bounds: LaneLimits = MAX_LANE_LENGTHS): LaneSeries {
-  const samples = appendBounded(series.samples, news.lanes, bounds.samples, collapseSamples);
-  const recalls = appendBounded(series.recalls, news.recalls, bounds.recalls, collapseRecalls);
-  const writes = appendBounded(series.writes, news.writes, bounds.writes, collapseWrites);
-  const marks = appendBounded(series.marks, marksOf(news.events, writes), bounds.marks, collapseMarks);
-  const leaderships = keepIfEqual(series.leaderships, news.leaderships.slice(-bounds.leaderships));
+/** The history with the content of `update` added, within `bounds`. Without anything new, it stays the same object. */
+export function appendLanes(series: LaneSeries, update: LaneUpdate, bounds: LaneLimits = MAX_LANE_LENGTHS): LaneSeries {
+  const samples = appendBounded(series.samples, update.lanes, bounds.samples, collapseSamples);
+  const recalls = appendBounded(series.recalls, update.recalls, bounds.recalls, collapseRecalls);
+  const writes = appendBounded(series.writes, update.writes, bounds.writes, collapseWrites);
+  const marks = appendBounded(series.marks, marksOf(update.events, writes), bounds.marks, collapseMarks);
+  const leaderships = keepIfEqual(series.leaderships, update.leaderships.slice(-bounds.leaderships));
   const isSame =
     samples === series.samples &&
     recalls === series.recalls &&
@@ -58,13 +58,13 @@ export function appendLanes(series: LaneSeries, news: LaneUpdate, bounds: LaneLi
 }
 
 /** Keeps only the history from before a branch point. */
-export function truncateLanes(series: LaneSeries, cut: BranchStart): LaneSeries {
+export function truncateLanes(series: LaneSeries, branchStart: BranchStart): LaneSeries {
   return {
-    samples: series.samples.filter(({ at }) => at <= cut.at),
-    recalls: series.recalls.filter(({ at }) => at <= cut.at),
-    writes: series.writes.filter(({ at }) => at <= cut.at),
+    samples: series.samples.filter(({ at }) => at <= branchStart.at),
+    recalls: series.recalls.filter(({ at }) => at <= branchStart.at),
+    writes: series.writes.filter(({ at }) => at <= branchStart.at),
     leaderships: [],
-    marks: series.marks.filter(({ event }) => isBeforeBranch(cut, event)),
+    marks: series.marks.filter(({ event }) => isBeforeBranch(branchStart, event)),
   };
 }
 
@@ -161,13 +161,13 @@ function marksOf(events: readonly ClusterEvent[], writes: readonly WriteSample[]
 
 function appendBounded<T extends Timed>(
   list: readonly T[],
-  news: readonly T[],
-  bound: number,
+  added: readonly T[],
+  limit: number,
   collapse: Collapse<T>,
 ): readonly T[] {
-  if (news.length === 0) return list;
-  const longer = [...list, ...news];
-  return longer.length <= bound ? longer : downsample(longer, bound, collapse);
+  if (added.length === 0) return list;
+  const longer = [...list, ...added];
+  return longer.length <= limit ? longer : downsample(longer, limit, collapse);
 }
 
 function collapseMarks(span: readonly LaneMark[]): readonly LaneMark[] {

@@ -5,7 +5,7 @@ import { classifyLosses } from "../writes/lostWrites.ts";
 
 type Marks = readonly LaneMark[];
 
-interface Relabelled {
+interface RelabelledMarks {
   readonly events: readonly ClusterEvent[];
   readonly marks: Marks;
 }
@@ -13,9 +13,9 @@ interface Relabelled {
 const NO_EVENTS: readonly ClusterEvent[] = [];
 
 /** Views compare lists by identity, so an unchanged result must be the same list. */
-const relabelled = new WeakMap<Marks, Relabelled>();
+const relabelCache = new WeakMap<Marks, RelabelledMarks>();
 
-function relabel(state: RunState): Relabelled | undefined {
+function relabel(state: RunState): RelabelledMarks | undefined {
   const { marks } = state.allShards ?? state.lanes;
   // Doomed writes have no marker yet, and earlier markers belong to earlier losses.
   const count = classifyLosses(state).pending - state.doomedWrites;
@@ -23,14 +23,14 @@ function relabel(state: RunState): Relabelled | undefined {
   const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.travelled.fact);
   const events = past.slice(-count).map(({ event }) => event);
   if (events.length === 0) return undefined;
-  const known = relabelled.get(marks);
-  if (known?.events.length === events.length && known.events[0] === events[0]) return known;
+  const cached = relabelCache.get(marks);
+  if (cached?.events.length === events.length && cached.events[0] === events[0]) return cached;
   const atRisk = new Set(events);
-  const result: Relabelled = {
+  const result: RelabelledMarks = {
     events,
     marks: marks.map((mark) => (atRisk.has(mark.event) ? { ...mark, kind: "atRisk" } : mark)),
   };
-  relabelled.set(marks, result);
+  relabelCache.set(marks, result);
   return result;
 }
 
@@ -47,8 +47,8 @@ const majorMarks = new WeakMap<Marks, Marks>();
 
 /** Omits timeouts, which the outage bars show, and the election with which a run starts. */
 export function omitMinorMarks(marks: Marks): Marks {
-  const known = majorMarks.get(marks);
-  if (known !== undefined) return known;
+  const cached = majorMarks.get(marks);
+  if (cached !== undefined) return cached;
   const first = marks.findIndex(({ kind }) => kind !== "election");
   const start = marks[first]?.kind === "leader" ? first + 1 : 0;
   const major = marks.slice(start).filter(({ kind }) => kind !== "stalled");

@@ -49,12 +49,12 @@ function withBranch(branches: readonly Branch[], branch: Branch): readonly Branc
 /** Saves the redo stack as branches when a new change would otherwise discard it. */
 function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "lastBranchId" | "redoRuns"> {
   let { branches, lastBranchId } = state;
-  const seen = new Set(branches.map(({ id }) => id));
+  const usedIds = new Set(branches.map(({ id }) => id));
   // The step that was undone first contains the whole branch; later ones contain only a part of it.
   for (const { branch, inputs, at, siblings = [] } of state.redoRuns) {
-    for (const sibling of siblings) if (!seen.has(sibling.id)) branches = withBranch(branches, sibling);
-    if (branch === undefined || seen.has(branch.id)) continue;
-    seen.add(branch.id);
+    for (const sibling of siblings) if (!usedIds.has(sibling.id)) branches = withBranch(branches, sibling);
+    if (branch === undefined || usedIds.has(branch.id)) continue;
+    usedIds.add(branch.id);
     const isOpen = branch.id === state.currentBranch.id;
     if (isOpen) lastBranchId += 1;
     const name = isOpen
@@ -71,27 +71,27 @@ function inheritModeSwitch({ modeSwitch }: BranchName, { at, isReplay }: Undoabl
 }
 
 /** Adds an undo step for a change, and saves any replaced future as a branch. */
-export function recordChange(state: BranchState, given: UndoableChange): Partial<UiState> {
-  const kept = convertRedoToBranches(state);
+export function recordChange(state: BranchState, change: UndoableChange): Partial<UiState> {
+  const history = convertRedoToBranches(state);
   const { currentBranch, scenario } = state;
-  const step: SavedRun = { inputs: given.before, at: given.at, scenario, branch: currentBranch, rate: given.rate };
+  const step: SavedRun = { inputs: change.before, at: change.at, scenario, branch: currentBranch, rate: change.rate };
   const undoRuns = withStep(state.undoRuns, step);
-  if (!startsNewBranch(given)) return { ...kept, undoRuns };
-  const old = { ...currentBranch, inputs: given.before, at: given.end };
-  const lastBranchId = kept.lastBranchId + 1;
+  if (!startsNewBranch(change)) return { ...history, undoRuns };
+  const oldBranch = { ...currentBranch, inputs: change.before, at: change.end };
+  const lastBranchId = history.lastBranchId + 1;
   return {
-    ...kept,
+    ...history,
     undoRuns,
-    branches: withBranch(kept.branches, old),
+    branches: withBranch(history.branches, oldBranch),
     lastBranchId,
-    currentBranch: { id: lastBranchId, name: given.name, modeSwitch: inheritModeSwitch(currentBranch, given) },
+    currentBranch: { id: lastBranchId, name: change.name, modeSwitch: inheritModeSwitch(currentBranch, change) },
   };
 }
 
-/** The state after another run was opened instead of `left`. The new run has no branches yet. */
-export function recordRunOpened(state: BranchState, left: SavedRun): Partial<UiState> {
+/** The state after another run was opened instead of `previous`. The new run has no branches yet. */
+export function recordRunOpened(state: BranchState, previous: SavedRun): Partial<UiState> {
   const { branches, lastBranchId } = convertRedoToBranches(state);
-  const step: SavedRun = { ...left, branch: state.currentBranch, siblings: branches };
+  const step: SavedRun = { ...previous, branch: state.currentBranch, siblings: branches };
   return {
     undoRuns: withStep(state.undoRuns, step),
     redoRuns: [],
@@ -101,21 +101,21 @@ export function recordRunOpened(state: BranchState, left: SavedRun): Partial<UiS
   };
 }
 
-/** Records a switch to the branch `target`. `left` is the run being left. */
-export function recordBranchSwitch(state: BranchState, left: SavedRun, target: Branch): Partial<UiState> {
-  const kept = convertRedoToBranches(state);
-  const step: SavedRun = { ...left, branch: state.currentBranch };
+/** Records a switch to the branch `target`. `previous` is the run being left. */
+export function recordBranchSwitch(state: BranchState, previous: SavedRun, target: Branch): Partial<UiState> {
+  const history = convertRedoToBranches(state);
+  const step: SavedRun = { ...previous, branch: state.currentBranch };
   return {
-    ...kept,
+    ...history,
     undoRuns: withStep(state.undoRuns, step),
-    ...activateBranch({ ...state, branches: kept.branches }, left, { ...target, branch: target }),
+    ...activateBranch({ ...state, branches: history.branches }, previous, { ...target, branch: target }),
   };
 }
 
-/** The branches of the run and its open branch, after `saved` was opened instead of `left`. */
+/** The branches of the run and its open branch, after `saved` was opened instead of `previous`. */
 function activateBranch(
   { branches, currentBranch }: Pick<BranchState, "branches" | "currentBranch">,
-  left: SavedRun,
+  previous: SavedRun,
   saved: SavedRun,
 ): Pick<UiState, "branches" | "currentBranch"> {
   const next = saved.branch ?? currentBranch;
@@ -124,35 +124,35 @@ function activateBranch(
   if (current.id === currentBranch.id) return { branches, currentBranch };
   const others = branches.filter(({ id }) => id !== current.id);
   return {
-    branches: withBranch(others, { ...currentBranch, inputs: left.inputs, at: left.at }),
+    branches: withBranch(others, { ...currentBranch, inputs: previous.inputs, at: previous.at }),
     currentBranch: current,
   };
 }
 
 /** The run that undo or redo leaves, with everything that is needed to return to it. */
-function createReturnStep(state: BranchState, left: SavedRun, saved: SavedRun): SavedRun {
-  const crosses = saved.siblings !== undefined;
-  return { ...left, branch: state.currentBranch, siblings: crosses ? state.branches : undefined };
+function createReturnStep(state: BranchState, previous: SavedRun, saved: SavedRun): SavedRun {
+  const changesRun = saved.siblings !== undefined;
+  return { ...previous, branch: state.currentBranch, siblings: changesRun ? state.branches : undefined };
 }
 
-/** The state after the newest step in `undoRuns` was undone. `left` is the run that was open until then. */
-export function applyUndo(state: BranchState, left: SavedRun): Partial<UiState> {
+/** The state after the newest step in `undoRuns` was undone. `previous` is the run that was open until then. */
+export function applyUndo(state: BranchState, previous: SavedRun): Partial<UiState> {
   const saved = state.undoRuns.at(-1);
   if (saved === undefined) return {};
   return {
     undoRuns: state.undoRuns.slice(0, -1),
-    redoRuns: withStep(state.redoRuns, createReturnStep(state, left, saved)),
-    ...activateBranch(state, left, saved),
+    redoRuns: withStep(state.redoRuns, createReturnStep(state, previous, saved)),
+    ...activateBranch(state, previous, saved),
   };
 }
 
-/** The state after the newest step in `redoRuns` was done again. `left` is the run that was open until then. */
-export function applyRedo(state: BranchState, left: SavedRun): Partial<UiState> {
+/** The state after the newest step in `redoRuns` was done again. `previous` is the run that was open until then. */
+export function applyRedo(state: BranchState, previous: SavedRun): Partial<UiState> {
   const saved = state.redoRuns.at(-1);
   if (saved === undefined) return {};
   return {
     redoRuns: state.redoRuns.slice(0, -1),
-    undoRuns: withStep(state.undoRuns, createReturnStep(state, left, saved)),
-    ...activateBranch(state, left, saved),
+    undoRuns: withStep(state.undoRuns, createReturnStep(state, previous, saved)),
+    ...activateBranch(state, previous, saved),
   };
 }

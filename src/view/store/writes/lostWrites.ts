@@ -49,7 +49,7 @@ export function countLateLosses({ requests, counters }: Pick<RunState, "requests
 
 export function selectLossFigures(state: RunState & RunWithHistory): LossFigures {
   const { lost, pending } = classifyLosses(state);
-  const late = countLateLosses(state);
-  const omittedLate = selectDrillResult(state) !== undefined && late < lost ? late : 0;
+  const lateLosses = countLateLosses(state);
+  const omittedLate = selectDrillResult(state) !== undefined && lateLosses < lost ? lateLosses : 0;
   return { lost: lost - omittedLate, omittedLate, atRisk: pending + (state.stranded?.count ?? 0) };
 }

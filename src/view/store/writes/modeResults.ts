@@ -29,14 +29,14 @@ export function hasHarmedWrites({ lost, atRisk, failures }: ModeResult): boolean
 }
 
 function subtractReplay(result: ModeResult, replayed: ModeResult): ModeResult {
-  const [now, then] = [result.failures, replayed.failures];
+  const [now, replay] = [result.failures, replayed.failures];
   // A write whose outcome was unknown at the end of the replay may have been acknowledged since.
-  const unknown = now.unknown - then.unknown;
+  const unknown = now.unknown - replay.unknown;
   const failures = {
-    failed: Math.max(0, now.failed - then.failed),
+    failed: Math.max(0, now.failed - replay.failed),
     unknown: Math.max(0, unknown),
-    succeededLate: Math.max(0, now.succeededLate - then.succeededLate + Math.min(0, unknown)),
-    skipped: Math.max(0, now.skipped - then.skipped),
+    succeededLate: Math.max(0, now.succeededLate - replay.succeededLate + Math.min(0, unknown)),
+    skipped: Math.max(0, now.skipped - replay.skipped),
   };
   return {
     ...result,
@@ -62,16 +62,16 @@ export function listModeResults({ modes = [], currentBranch, virtualNow, shard }
     replayed !== undefined &&
     replayed.lost + replayed.atRisk === 0 &&
     (virtualNow ?? at) >= at &&
-    !earlier.some((one) => one.mode === to && hasHarmedWrites(one));
-  const hidesLosses = (now: ModeResult): boolean =>
-    earlier.some((then) => then.mode === now.mode && then.lost + then.atRisk > now.lost + now.atRisk);
-  const open = modes.filter((one) => one.mode === to || one === modes.at(-1) || !hidesLosses(one));
-  const recorded = earlier.filter(({ mode }) => open.every((one) => one.mode !== mode));
+    !earlier.some((result) => result.mode === to && hasHarmedWrites(result));
+  const hidesLosses = (current: ModeResult): boolean =>
+    earlier.some((past) => past.mode === current.mode && past.lost + past.atRisk > current.lost + current.atRisk);
+  const visible = modes.filter((result) => result.mode === to || result === modes.at(-1) || !hidesLosses(result));
+  const recorded = earlier.filter(({ mode }) => visible.every((result) => result.mode !== mode));
   return [
-    ...recorded.map((one) => ({ ...one, isRecorded: true })),
-    ...open.map((one): ModeResult => {
-      if (one.mode !== to) return one;
-      return startsAtSwitch ? subtractReplay(one, replayed) : { ...one, replay: "included" };
+    ...recorded.map((result) => ({ ...result, isRecorded: true })),
+    ...visible.map((result): ModeResult => {
+      if (result.mode !== to) return result;
+      return startsAtSwitch ? subtractReplay(result, replayed) : { ...result, replay: "included" };
     }),
   ];
 }
@@ -83,7 +83,7 @@ export function listModeResults({ modes = [], currentBranch, virtualNow, shard }
 export function selectComparedModes(facts: ModeFacts): readonly ModeResult[] {
   const results = listModeResults(facts);
   if (rankOtherModes(results).length === 0) return [];
-  return results.filter((one) => one === results.at(-1) || one.acknowledged > 0 || hasHarmedWrites(one));
+  return results.filter((result) => result === results.at(-1) || result.acknowledged > 0 || hasHarmedWrites(result));
 }
 
 /** The compared modes other than the current one that harmed a write, starting with the most losses. */

@@ -205,7 +205,7 @@ function KeyboardShortcuts() {
 
 function Page({ services }: { readonly services: AppServices }) {
   const view = useView((state) => state.view);
-  const words = useTextLayout();
+  const textLayout = useTextLayout();
   const hasCard = useView(({ scenario, isScenarioCardHidden }) => scenario !== undefined && !isScenarioCardHidden);
   const isPage = useView(fillsPage);
   const hasTimeline = useView(({ layout }) => layout.isTimelineExpanded);
@@ -218,7 +218,7 @@ function Page({ services }: { readonly services: AppServices }) {
   const isOfShards = useView(isShardOverview);
   const isBehind = useView(isPreviewPending);
   // Components that draw or cache replicas' names are mounted again when those names change.
-  const naming = useView(selectNamingKey);
+  const namingKey = useView(selectNamingKey);
   useRootAttribute("computing", useView(isComputingRun) && !isPage ? "" : undefined);
   useEffect(() => {
     if (queryParams.has("present")) services.store.getState().startPresenting();
@@ -234,9 +234,9 @@ function Page({ services }: { readonly services: AppServices }) {
   return (
     <div
       className="app"
-      data-panel={hasPanel ? (words === "large" ? "shared" : "own") : undefined}
+      data-panel={hasPanel ? (textLayout === "large" ? "shared" : "own") : undefined}
       data-page={isPage ? "" : undefined}
-      data-words={words}
+      data-words={textLayout}
       data-timeline={hasTimeline}
       data-card={hasCard ? "" : undefined}
     >
@@ -246,30 +246,32 @@ function Page({ services }: { readonly services: AppServices }) {
         {isDrillRun && !isPresented ? <DrillRunCard /> : null}
         <main className="app-stage" data-picture={view}>
           {/* In a small viewport a lesson hides the toolbar, which holds the page's heading. */}
-          {words === "lesson" && !isLarge ? <h1 className="only-read">Replicascope</h1> : null}
+          {textLayout === "lesson" && !isLarge ? <h1 className="only-read">Replicascope</h1> : null}
           {/* Standalone views fill the stage, without narration or counters. */}
-          {isStandaloneView(view) || words === "none" ? null : (
+          {isStandaloneView(view) || textLayout === "none" ? null : (
             <>
               <StageNarration />
               <VisibleCounters />
               <StageTags />
             </>
           )}
-          {isPage ? null : <SidePanel key={naming} />}
+          {isPage ? null : <SidePanel key={namingKey} />}
           <ErrorBoundary name="This view">
-            <MainView key={naming} />
+            <MainView key={namingKey} />
           </ErrorBoundary>
           {isBehind ? <ComputingNote /> : null}
           <FailureBanner />
           <StageCards />
-          {words === "lesson" ? <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <LessonPlayer />}</div> : null}
+          {textLayout === "lesson" ? (
+            <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <LessonPlayer />}</div>
+          ) : null}
         </main>
         {isPresented ? <Presentation /> : null}
       </div>
       {isPage ? null : (
         <section className="app-time" aria-label="Time">
           <ErrorBoundary name="The timeline">
-            <TimePanel key={naming} />
+            <TimePanel key={namingKey} />
           </ErrorBoundary>
         </section>
       )}

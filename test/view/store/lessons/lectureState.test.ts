@@ -86,7 +86,7 @@ describe("a presenter button", () => {
     ["asking", "reveal"],
     ["watching", "arrive"],
     ["answered", "nextScene"],
-    ["over", "nextChapter"],
+    ["over", "nextLesson"],
   ] as const)("maps next in phase %s to %s", (step, deed) => {
     expect(resolvePresenterAction(at(step), "next")).toBe(deed);
   });

@@ -43,10 +43,10 @@ function labelTraffic(
   frame: Frame,
   layout: StageLayout,
   isFollowing: boolean,
-  chosen: number | undefined,
+  chosenId: number | undefined,
 ): LabelChoice["traffic"] {
-  const drawn = sortByInterest(frame).filter(({ from, to }) => layout.pathBetween(from, to) !== undefined);
-  const flights = [...chooseLabelled(drawn, isFollowing), ...drawn.filter(({ id }) => id === chosen)];
+  const visible = sortByInterest(frame).filter(({ from, to }) => layout.pathBetween(from, to) !== undefined);
+  const flights = [...chooseLabelled(visible, isFollowing), ...visible.filter(({ id }) => id === chosenId)];
   return new Map(flights.flatMap(({ id, summary }) => (summary ? [[id, labelMessage(summary)]] : [])));
 }
 
@@ -63,7 +63,7 @@ function listMessages(
   const taken = withBoxes({ ...layout.taken, walls: [] }, [...overlays, ...layout.clients.map(locateStatusIcon)]);
   const ofItem = new Map(isFollowing ? followed?.messages.map((message) => [message.flight, message]) : []);
   const messages = [...new Set([...ofItem.keys(), ...traffic.keys()])].flatMap((id): readonly LabelledMessage[] => {
-    const flight = flights.find((one) => one.id === id);
+    const flight = flights.find((candidate) => candidate.id === id);
     const path = flight && layout.pathBetween(flight.from, flight.to);
     if (flight === undefined || path === undefined || flight.sentAt > virtualNow) return [];
     if (flight.lostAt === undefined && flight.deliverAt < virtualNow) return [];
@@ -100,19 +100,19 @@ export function createMessageLabelLayer(svg: Element, nodes: Element, layout: St
   );
   let badges: readonly Box[] = [];
   let choice: LabelChoice = { isFollowing: false, traffic: new Map() };
-  let outlined: readonly (number | undefined)[] = [];
+  let outlinedIds: readonly (number | undefined)[] = [];
   return {
-    prepare: (frame, { following, labelsTraffic, message }, chosen) => {
+    prepare: (frame, { following, labelsTraffic, message }, chosenId) => {
       const isFollowing = following !== undefined;
-      choice = { isFollowing, traffic: labelsTraffic ? labelTraffic(frame, layout, isFollowing, chosen) : new Map() };
-      outlined = [chosen, message];
+      choice = { isFollowing, traffic: labelsTraffic ? labelTraffic(frame, layout, isFollowing, chosenId) : new Map() };
+      outlinedIds = [chosenId, message];
       badges = choice.traffic.size || frame.followed?.messages.length ? measureBadges(svg, layout) : [];
     },
-    draw: (frame, linkLabels, tooQuick) => {
+    draw: (frame, linkLabels, isTooFast) => {
       const boxes = new Map<number, Box>();
-      const listed = tooQuick ? [] : listMessages(frame, layout, [...linkLabels, ...badges], choice);
-      messages.placeAll(listed, (label, { flight }) => {
-        const box = label.move(frame.virtualNow, [...boxes.values()], outlined.includes(flight.id));
+      const labelled = isTooFast ? [] : listMessages(frame, layout, [...linkLabels, ...badges], choice);
+      messages.placeAll(labelled, (label, { flight }) => {
+        const box = label.move(frame.virtualNow, [...boxes.values()], outlinedIds.includes(flight.id));
         if (box !== undefined) boxes.set(flight.id, box);
       });
       return boxes;

@@ -48,8 +48,8 @@ function AddressForm({ onAddress }: { readonly onAddress: (address: string) => v
   const [address, setAddress] = useState("");
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const said = address.trim();
-    if (said !== "") onAddress(said);
+    const url = address.trim();
+    if (url !== "") onAddress(url);
   };
   return (
     <form className="line ends" onSubmit={submit}>
@@ -113,14 +113,14 @@ function withExpectedDigest(table: LoadedTable, { digest }: RequiredDataset): Lo
   return digest === undefined ? table : { ...table, data: { ...table.data, digest } };
 }
 
-function resumeRun(services: AppServices, wanted: RequiredVectors, table: LoadedTable): void {
-  const asked = withExpectedDigest(table, wanted.data);
+function resumeRun(services: AppServices, required: RequiredVectors, table: LoadedTable): void {
+  const checked = withExpectedDigest(table, required.data);
   void notifyOnError(services, async () => {
-    await withVectors(services, asked, () => wanted.goOn(asked.data));
-    const note = describeParsingChange(wanted.data, table.data);
+    await withVectors(services, checked, () => required.goOn(checked.data));
+    const note = describeParsingChange(required.data, table.data);
     if (note !== undefined) services.store.getState().notify(note);
   });
-  void storeVectors(asked);
+  void storeVectors(checked);
 }
 
 function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFile, replicaCount: number): void {
@@ -130,13 +130,13 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
   const { data } = table;
   const run = state.sharded === undefined ? "a run" : "an unsharded run";
   const notice = `Started ${run} with ${data.file}. Your previous run is kept.`;
-  const cut = describeCutTexts(cutCount);
+  const truncation = describeCutTexts(cutCount);
   const inputs = createPatchedRun(withTrafficFor(config, data), { dataset: data, replicaCount });
   void notifyOnError(services, () =>
     withVectors(services, table, async () => {
       await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice);
       // This message stays until it is dismissed, because the user may have left during the embedding.
-      if (cut !== undefined) state.notifyUntilDismissed(cut);
+      if (truncation !== undefined) state.notifyUntilDismissed(truncation);
       if (findTextEmbedder(data) === undefined) return;
       services.store.getState().showSearch();
       services.store.getState().focusSearchField();
@@ -163,30 +163,30 @@ interface ImportDialogProps {
 export default function ImportDialog({ request }: ImportDialogProps) {
   const services = useServices();
   const close = useCloseDialog();
-  const wanted = request?.wanted;
-  const loading = useFileImport(request, (table) => {
+  const required = request?.wanted;
+  const fileImport = useFileImport(request, (table) => {
     close();
-    if (wanted !== undefined) resumeRun(services, wanted, table);
+    if (required !== undefined) resumeRun(services, required, table);
   });
   const start = (embedded: EmbeddedFile, replicaCount: number): void => {
     close();
-    if (!loading.hasFile) keepQuery(services);
+    if (!fileImport.hasFile) keepQuery(services);
     startImportedRun(services, embedded, replicaCount);
   };
-  const { task, choices } = loading;
-  const phase = task === undefined ? loading.phase : undefined;
+  const { task, choices } = fileImport;
+  const phase = task === undefined ? fileImport.phase : undefined;
   return (
     <DialogFrame
-      title={wanted === undefined ? "Import vectors or texts" : "A file is missing"}
+      title={required === undefined ? "Import vectors or texts" : "A file is missing"}
       description={
-        wanted === undefined
+        required === undefined
           ? "Start a new run with your own texts or embeddings as its dataset. Undo restores the current run."
-          : describeMissingFile(wanted)
+          : describeMissingFile(required)
       }
       wide
     >
-      {phase?.kind === "choose" ? <ChooseFileStep loading={loading} phase={phase} /> : null}
-      {task === undefined ? null : <ImportProgress task={task} onCancel={loading.cancel} />}
+      {phase?.kind === "choose" ? <ChooseFileStep loading={fileImport} phase={phase} /> : null}
+      {task === undefined ? null : <ImportProgress task={task} onCancel={fileImport.cancel} />}
       {phase?.kind === "columns" ? (
         <ColumnForm
           problem={phase.problem}
@@ -194,12 +194,12 @@ export default function ImportDialog({ request }: ImportDialogProps) {
           columns={phase.columns}
           choices={choices}
           backLabel="Change file"
-          onRead={loading.readAgain}
-          onBack={loading.changeFile}
+          onRead={fileImport.readAgain}
+          onBack={fileImport.changeFile}
         />
       ) : null}
       {phase?.kind === "preview" ? (
-        <Preview phase={phase} loading={loading} stays={PRIVACY_NOTE} onStart={start} />
+        <Preview phase={phase} loading={fileImport} stays={PRIVACY_NOTE} onStart={start} />
       ) : null}
     </DialogFrame>
   );

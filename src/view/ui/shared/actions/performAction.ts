@@ -43,8 +43,8 @@ export async function performAction(action: Action, services: AppServices): Prom
 
 async function performNow(action: Action, services: AppServices): Promise<void> {
   const state = services.store.getState();
-  const why = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
-  if (why !== undefined) return state.notify(why);
+  const reason = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
+  if (reason !== undefined) return state.notify(reason);
   if (action.isAllowed(getLatestState(services))) await notifyOnError(services, () => action.perform(services));
 }
 

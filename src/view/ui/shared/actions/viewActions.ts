@@ -265,9 +265,9 @@ export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_INTERFACE_REPLIC
       document.querySelector<HTMLElement>(`.shards-machine[data-machine="${replicaId}"]`)?.focus();
       return;
     }
-    const chosen = present(findNumberedReplica(store.getState(), replicaId), "the replica");
-    store.getState().select({ kind: "replica", replicaId: chosen });
+    const target = present(findNumberedReplica(store.getState(), replicaId), "the replica");
+    store.getState().select({ kind: "replica", replicaId: target });
     // The replica gets the focus, so that Enter opens its menu.
-    document.querySelector<HTMLElement>(`.stage-replica[data-replica="${chosen}"]`)?.focus({ preventScroll: true });
+    document.querySelector<HTMLElement>(`.stage-replica[data-replica="${target}"]`)?.focus({ preventScroll: true });
   },
 }));

@@ -34,8 +34,8 @@ async function reopenViews(
   shard: number | undefined,
 ): Promise<void> {
   const state = services.store.getState();
-  const open = listAddressedViews(state);
-  const missing = views.filter((view) => !open.includes(view));
+  const openViews = listAddressedViews(state);
+  const missing = views.filter((view) => !openViews.includes(view));
   const opensShard = shard !== undefined && state.shard === undefined && shard < (state.sharded?.shards.length ?? 0);
   if (opensShard) state.showShard(shard);
   else if (missing.length === 0) history.forward();
@@ -48,15 +48,15 @@ export function listenForBackButton(services: AppServices): () => void {
   // A frame shares its host's history, so it adds no entries.
   const isFramed = window.self !== window.top;
   /** The number of layers that are being closed. Their entries are gone already, and must not be added again. */
-  let closing = 0;
+  let pendingCloses = 0;
   let closed = Promise.resolve();
   let depth = readDepth();
   let addressedViews = "";
   let addressedShard: number | undefined;
   const syncHistory = (): void => {
-    const open = countBackLayers(store);
+    const layerCount = countBackLayers(store);
     const { shard } = store.getState();
-    for (; depth < open && closing === 0 && !isFramed; depth += 1)
+    for (; depth < layerCount && pendingCloses === 0 && !isFramed; depth += 1)
       writeEntry({ [DEPTH_KEY]: depth + 1, [SHARD_KEY]: shard }, location.href, "pushState");
     if (shard !== addressedShard) writeEntry({ [SHARD_KEY]: shard });
     addressedShard = shard;
@@ -68,27 +68,27 @@ export function listenForBackButton(services: AppServices): () => void {
   const close = async (): Promise<void> => {
     await closeLayerOnBack(services);
     // A menu leaves the store only after React has rendered it closed.
-    await new Promise((rendered) => setTimeout(rendered));
-    closing -= 1;
+    await new Promise((resolve) => setTimeout(resolve));
+    pendingCloses -= 1;
     syncHistory();
   };
   const onNavigation = (): void => {
-    const left = getLastWrittenEntry();
+    const entry = getLastWrittenEntry();
     const steps = readDepth() - depth;
     depth += steps;
-    if (left === undefined || left.fields[VISIT_KEY] !== readEntryField(VISIT_KEY)) {
+    if (entry === undefined || entry.fields[VISIT_KEY] !== readEntryField(VISIT_KEY)) {
       joinVisit();
       writeViewAddress(listAddressedViews(store.getState()));
       return;
     }
     const [entryViews, entryShard] = [readEntryViews() ?? [], readEntryField(SHARD_KEY)];
     // The run's autosave, its link and the lecture stay the same throughout a visit.
-    writeEntry({ ...left.fields, [DEPTH_KEY]: depth }, left.url);
+    writeEntry({ ...entry.fields, [DEPTH_KEY]: depth }, entry.url);
     if (steps > 0) void reopenViews(services, entryViews, typeof entryShard === "number" ? entryShard : undefined);
     else if (steps < 0 && countBackLayers(store) === 0) history.back();
     else
       for (let step = steps; step < 0; step += 1) {
-        closing += 1;
+        pendingCloses += 1;
         closed = closed.then(close);
       }
   };

@@ -16,10 +16,10 @@ function isPlainVisit({ search, hash }: Pick<Location, "search" | "hash">): bool
 
 /** Returns the panels to open when the app starts at this URL. */
 export function getInitialPanels(address: Pick<Location, "search" | "hash">): UiPreferences {
-  const here = loadUiPreferences();
+  const stored = loadUiPreferences();
   if (new URLSearchParams(address.search).get("show") === "all")
-    return { ...here, all: true, panel: !matchMedia(CRAMPED_VIEWPORT).matches, foot: true };
-  return isPlainVisit(address) ? here : { ...here, all: false, panel: false, foot: false };
+    return { ...stored, all: true, panel: !matchMedia(CRAMPED_VIEWPORT).matches, foot: true };
+  return isPlainVisit(address) ? stored : { ...stored, all: false, panel: false, foot: false };
 }
 
 function selectPanels(state: ViewState): UiPreferences {
@@ -42,12 +42,13 @@ export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "
     hasSingleKeyShortcuts: keys,
   });
   const isKept = isPlainVisit(address);
-  return store.subscribe((now, before) => {
+  return store.subscribe((next, before) => {
     // The choice of single-letter shortcuts is always stored.
-    if (now.hasSingleKeyShortcuts !== before.hasSingleKeyShortcuts)
-      saveUiPreferences({ ...loadUiPreferences(), keys: now.hasSingleKeyShortcuts });
-    if (!isKept || now.scenario !== undefined || now.isPresenting) return;
-    const [left, right] = [selectPanels(now), selectPanels(before)];
-    if (left.all !== right.all || left.panel !== right.panel || left.foot !== right.foot) saveUiPreferences(left);
+    if (next.hasSingleKeyShortcuts !== before.hasSingleKeyShortcuts)
+      saveUiPreferences({ ...loadUiPreferences(), keys: next.hasSingleKeyShortcuts });
+    if (!isKept || next.scenario !== undefined || next.isPresenting) return;
+    const [current, right] = [selectPanels(next), selectPanels(before)];
+    if (current.all !== right.all || current.panel !== right.panel || current.foot !== right.foot)
+      saveUiPreferences(current);
   });
 }

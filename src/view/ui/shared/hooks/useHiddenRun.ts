@@ -20,8 +20,8 @@ export function useHiddenRun(services: AppServices): void {
       void notifyOnError(services, () => session.pause());
     };
     pause(store.getState(), false);
-    const unsubscribe = store.subscribe((now, before) => {
-      if (isPageView(now.view)) pause(now, before.playing);
+    const unsubscribe = store.subscribe((next, before) => {
+      if (isPageView(next.view)) pause(next, before.playing);
     });
     return () => {
       unsubscribe();

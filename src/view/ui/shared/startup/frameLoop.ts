@@ -81,10 +81,10 @@ const browserClock: FrameClock = {
   },
   isHidden: () => document.hidden,
   onInput: (run) => {
-    const listening = new AbortController();
-    const options = { capture: true, passive: true, signal: listening.signal };
+    const listeners = new AbortController();
+    const options = { capture: true, passive: true, signal: listeners.signal };
     for (const type of INPUT_EVENTS) addEventListener(type, run, options);
-    return () => listening.abort();
+    return () => listeners.abort();
   },
   isCalm: () => matchMedia(REDUCED_MOTION_QUERY).matches,
 };
@@ -109,19 +109,21 @@ function isUserCommand({ fact }: ClusterEvent): boolean {
 }
 
 /** True if the frames show different shards or different previews. */
-function hasOtherHistory(before: Frame | undefined, now: Frame): boolean {
-  return before?.sharded?.shown !== now.sharded?.shown || before?.preview !== now.preview;
+function hasOtherHistory(before: Frame | undefined, frame: Frame): boolean {
+  return before?.sharded?.shown !== frame.sharded?.shown || before?.preview !== frame.preview;
 }
 
 /** True if a user action took effect between the two frames. */
-function showsCommand(before: Frame, now: Frame): boolean {
-  const isOther = before.runId !== now.runId || before.travelled.branch !== now.travelled.branch;
-  return isOther || hasOtherHistory(before, now) || before.playing !== now.playing || now.events.some(isUserCommand);
+function showsCommand(before: Frame, frame: Frame): boolean {
+  const isOther = before.runId !== frame.runId || before.travelled.branch !== frame.travelled.branch;
+  return (
+    isOther || hasOtherHistory(before, frame) || before.playing !== frame.playing || frame.events.some(isUserCommand)
+  );
 }
 
 /** True if the user has moved the playhead of a paused run. */
-function didSeek(before: Frame, now: Frame): boolean {
-  return !before.playing && !now.playing && before.virtualNow !== now.virtualNow;
+function didSeek(before: Frame, frame: Frame): boolean {
+  return !before.playing && !frame.playing && before.virtualNow !== frame.virtualNow;
 }
 
 /** True if the session will change the frame without being asked to. */
@@ -201,8 +203,8 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       const isKeyFrame = updatesStore || !frame.playing || now - keyFrameAt >= KEY_FRAME_INTERVAL_MS;
       if (isKeyFrame) keyFrameAt = now;
       if (updatesStore) flushedAt = now;
-      const moves = !frame.playing && clock.isCalm?.() === false && !clock.isHidden();
-      const tween = moves ? createStepTween(frames.latest, frame) : undefined;
+      const animates = !frame.playing && clock.isCalm?.() === false && !clock.isHidden();
+      const tween = animates ? createStepTween(frames.latest, frame) : undefined;
       if (tween === undefined) frames.publish(frame, isKeyFrame);
       else await move(tween, frame);
       if (updatesStore) flushToStore();

@@ -23,23 +23,23 @@ function formatActionShortcut({ id, key = "" }: Action): string {
 }
 
 /** The keys that select a replica, or a machine while all shards are shown. */
-function selectRow(shown: ViewState): KeyRow {
-  const machines = isShardOverview(shown) ? shown.sharded?.machines.length : undefined;
+function selectRow(state: ViewState): KeyRow {
+  const machines = isShardOverview(state) ? state.sharded?.machines.length : undefined;
   const count =
-    machines ?? shown.group?.members.voters.at(-1) ?? shown.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
+    machines ?? state.group?.members.voters.at(-1) ?? state.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
   const key = `1 – ${Math.min(count, MAX_INTERFACE_REPLICAS)}`;
   return { key, name: machines === undefined ? "Select a replica" : "Select a machine" };
 }
 
 /** The shortcuts of a group. The keys that select a replica share one row. */
-function buildRows(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
-  const numbers = shown.whatIf?.chosen.length ?? 0;
+function buildRows(group: ActionGroup, state: ViewState): readonly KeyRow[] {
+  const numbers = state.whatIf?.chosen.length ?? 0;
   const nameOf = (action: Action) =>
-    action.key === "n" && numbers > 1 ? "Select the other number in the question" : getActionName(action, shown);
+    action.key === "n" && numbers > 1 ? "Select the other number in the question" : getActionName(action, state);
   const rows = ACTIONS.filter((action) => action.group === group && action.key !== undefined)
-    .filter((action) => action.isKeyListed?.(shown) !== false && whyActionUnavailable(action, shown) === undefined)
+    .filter((action) => action.isKeyListed?.(state) !== false && whyActionUnavailable(action, state) === undefined)
     .map((action) => ({ key: formatActionShortcut(action), name: nameOf(action) }));
-  return group === "View" ? [...rows, selectRow(shown)] : rows;
+  return group === "View" ? [...rows, selectRow(state)] : rows;
 }
 
 /** The list of all keyboard shortcuts. */
@@ -54,7 +54,7 @@ export function ShortcutsDialog() {
         label="Single-key shortcuts"
         note="Turn these off if you use speech input or often press keys by accident."
         on={hasSingleKeyShortcuts}
-        onChange={(on) => store.getState().allowSingleKeyShortcuts(on)}
+        onChange={(isOn) => store.getState().allowSingleKeyShortcuts(isOn)}
       />
       <div className="columns rows gap-4">
         {sections.map(({ group, rows }) => (

@@ -77,7 +77,7 @@ export default function EmbeddedApp() {
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const isOfShards = useView(isShardOverview);
   useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
-  const [whole] = useState(() => toFullPageUrl(location.href));
+  const [fullPageUrl] = useState(() => toFullPageUrl(location.href));
   useTheme();
   useFocusRecovery([isMap, isOfShards, isWriting].join());
   useViewport();
@@ -107,7 +107,7 @@ export default function EmbeddedApp() {
           {isTaught ? null : <HealButton />}
           {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />
-          <a className="row gap-1 ink target" href={whole} target="_blank" rel="noopener">
+          <a className="row gap-1 ink target" href={fullPageUrl} target="_blank" rel="noopener">
             Open full page
             <ExternalLink size={14} aria-hidden="true" />
             <span className="only-read">, in a new tab</span>

@@ -50,9 +50,9 @@ export function findKeyEventsSince(feed: readonly ClusterEvent[], sequence: numb
 
 /** Combines several sentences into one announcement for screen readers. */
 export function joinAnnouncement(sentences: readonly string[]): string {
-  const left = sentences.length - MAX_SENTENCES;
-  const said = sentences.slice(-MAX_SENTENCES).join(". ");
-  return left > 0 ? `${plural(left, "more event")}, then: ${said}.` : `${said}.`;
+  const omittedCount = sentences.length - MAX_SENTENCES;
+  const text = sentences.slice(-MAX_SENTENCES).join(". ");
+  return omittedCount > 0 ? `${plural(omittedCount, "more event")}, then: ${text}.` : `${text}.`;
 }
 
 /** Describes key events and the user's own requests. Falls back to simpler sentences if the code fails to load. */
@@ -60,13 +60,13 @@ async function buildSentences(
   keyEvents: readonly ClusterEvent[],
   state: () => ViewState,
   before: UserRequests,
-  now: UserRequests,
+  current: UserRequests,
 ): Promise<readonly string[]> {
   try {
     // Loaded lazily, because it needs the catalogue for item names.
     const { describeFinishedRequests, describeKeyEvents } = await import("./eventAnnouncements.ts");
     // The user's own requests go last, so that they survive truncation.
-    return [...describeKeyEvents(keyEvents, state), ...describeFinishedRequests(before, now)];
+    return [...describeKeyEvents(keyEvents, state), ...describeFinishedRequests(before, current)];
   } catch {
     return keyEvents.map((event) => describeEvent(event, getEventContext(state())));
   }
@@ -78,8 +78,8 @@ function getHistoryKey({ runId, travelled, sharded }: Pick<RunState, "runId" | "
 }
 
 /** True if the run, branch, shard or search query has changed. */
-function hasContextChanged(now: ViewState, before: ViewState): boolean {
-  return now.query !== before.query || getHistoryKey(now) !== getHistoryKey(before);
+function hasContextChanged(next: ViewState, before: ViewState): boolean {
+  return next.query !== before.query || getHistoryKey(next) !== getHistoryKey(before);
 }
 
 /** The story as shown on the page. Empty in a presented lesson or puzzle, which announces its own text. */
@@ -99,33 +99,33 @@ export function LiveRegion() {
   const [text, setText] = useState("");
   useEffect(() => {
     let heardTo = store.getState().feed.at(-1)?.sequence ?? -1;
-    let place = getHistoryKey(store.getState());
-    let asked: UserRequests = store.getState();
-    let story = getStoryText(store.getState());
+    let historyKey = getHistoryKey(store.getState());
+    let requests: UserRequests = store.getState();
+    let storyText = getStoryText(store.getState());
     const announced = new Set<ReplicaId>();
     const timer = setInterval(() => {
       const { feed, receipts, searches } = store.getState();
-      const now = getHistoryKey(store.getState());
+      const newKey = getHistoryKey(store.getState());
       const newest = feed.at(-1)?.sequence ?? heardTo;
-      const isSame = now === place;
+      const isSame = newKey === historyKey;
       const keyEvents =
         isSame && isEventListOpen(store.getState())
           ? filterAnnounceableEvents(findKeyEventsSince(feed, heardTo), announced)
           : [];
-      const [before, after] = [asked, { receipts, searches, eventsAtRisk: selectEventsAtRisk(store.getState()) }];
-      place = now;
+      const [before, after] = [requests, { receipts, searches, eventsAtRisk: selectEventsAtRisk(store.getState()) }];
+      historyKey = newKey;
       heardTo = newest;
-      asked = after;
+      requests = after;
       const hasOwn = isSame && (before.receipts !== receipts || before.searches !== searches);
-      const shown = getStoryText(store.getState());
-      const news = shown === story ? "" : shown;
-      story = shown;
-      if (keyEvents.length === 0 && !hasOwn) return setText(news);
+      const newText = getStoryText(store.getState());
+      const announcement = newText === storyText ? "" : newText;
+      storyText = newText;
+      if (keyEvents.length === 0 && !hasOwn) return setText(announcement);
       setText("");
       const asOf = store.getState();
       void buildSentences(keyEvents, store.getState, before, after).then((sentences) => {
         const isValid = sentences.length > 0 && !hasContextChanged(store.getState(), asOf);
-        setText(isValid ? `${news} ${joinAnnouncement(sentences)}`.trim() : news);
+        setText(isValid ? `${announcement} ${joinAnnouncement(sentences)}`.trim() : announcement);
       });
     }, ANNOUNCE_INTERVAL_MS);
     const leave = store.subscribe((state, previous) => {

@@ -85,7 +85,7 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
     if (typed.isSent) choose(searchPalette(groups, typed.text)[0]?.items[0]?.item);
   };
   return (
-    <Dialog.Root open onOpenChange={(open) => open || onClose()}>
+    <Dialog.Root open onOpenChange={(isOpen) => isOpen || onClose()}>
       <Dialog.Portal>
         <Dialog.Backdrop className="dialog-backdrop" />
         <Dialog.Popup

@@ -115,9 +115,9 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
       // Only the first match of a family is shown, so an available one goes first.
       ...replicas
         .flatMap((replica) => {
-          const omitted = selectSupports(state, "timeOut") ? [] : [timeOutEntry(replica, state)];
+          const extra = selectSupports(state, "timeOut") ? [] : [timeOutEntry(replica, state)];
           return flattenMenu(
-            [...buildReplicaMenu(replica.replicaId, state, frame), omitted],
+            [...buildReplicaMenu(replica.replicaId, state, frame), extra],
             shownName(replica.replicaId),
           );
         })
@@ -150,8 +150,8 @@ function buildRegionItems(state: ViewState): readonly PaletteItem[] {
 }
 
 export function buildActionItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
-  const waiting = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
-  const unavailable = state.failure === undefined ? waiting : UNAVAILABLE.noRun;
+  const waitReason = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
+  const unavailable = state.failure === undefined ? waitReason : UNAVAILABLE.noRun;
   const fromMenus = [...buildMenuItems(state, frame), ...buildRegionItems(state), ...buildControllerItems(state)];
   return [
     ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),

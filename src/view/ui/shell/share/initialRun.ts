@@ -42,14 +42,14 @@ function getFragment({ hash }: PageLocation): string {
 }
 
 function parseLink(fragment: string): LinkResult {
-  const read = readLink(fragment);
-  if (!read.ok) return read;
-  const { inputs, branches } = read.content;
+  const link = readLink(fragment);
+  if (!link.ok) return link;
+  const { inputs, branches } = link.content;
   const [problem] = [inputs, ...branches.map((branch) => branch.inputs)].flatMap(
-    (one) => checkDisplayLimits(one) ?? [],
+    (run) => checkDisplayLimits(run) ?? [],
   );
   return problem === undefined
-    ? { ok: true, content: contentFromLink(read.content) }
+    ? { ok: true, content: contentFromLink(link.content) }
     : { ok: false, fault: "senseless", problem: `The link cannot be opened: ${problem}` };
 }
 
@@ -58,24 +58,24 @@ function parseLink(fragment: string): LinkResult {
  * or if the run needs vectors first.
  */
 async function openLink(services: AppServices, fragment: string, isNew: boolean): Promise<boolean> {
-  const read = parseLink(fragment);
-  const again = async () => {
+  const link = parseLink(fragment);
+  const retry = async () => {
     await openLink(services, fragment, isNew);
   };
-  if (!read.ok) {
-    if (read.wanted === undefined) services.store.getState().notify(read.problem);
-    else await openWithVectors(services, { by: "This link", data: read.wanted, goOn: again });
+  if (!link.ok) {
+    if (link.wanted === undefined) services.store.getState().notify(link.problem);
+    else await openWithVectors(services, { by: "This link", data: link.wanted, goOn: retry });
     return false;
   }
-  const scenario = deserializeLesson(read.content, "link");
+  const scenario = deserializeLesson(link.content, "link");
   if (scenario !== undefined) {
     await playLesson(services, scenario);
     return true;
   }
-  const opened = await notifyOnError(services, () => openRunContent(services, read.content, isNew));
+  const opened = await notifyOnError(services, () => openRunContent(services, link.content, isNew));
   if (opened?.isOpen !== true) return false;
-  if (read.content.puzzle !== undefined) return true;
-  services.store.getState().notify(describeSharedRun(read.content, opened), isNew ? "undo" : undefined);
+  if (link.content.puzzle !== undefined) return true;
+  services.store.getState().notify(describeSharedRun(link.content, opened), isNew ? "undo" : undefined);
   return true;
 }
 
@@ -112,16 +112,16 @@ function detectRunSource(address: PageLocation): RunSource {
 export type InitialRun =
   | { readonly kind: "link" | "former"; readonly content: RunContent }
   | { readonly kind: "query"; readonly asked: RequestedRun }
-  | { readonly kind: "chapter"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined };
+  | { readonly kind: "lesson"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined };
 
 async function loadAutosave(): Promise<RunContent | undefined> {
   const former = getPreviousAutosaveId();
   if (former === undefined) return undefined;
   const runs = await RunStorage.open();
   try {
-    const kept = await runs.get(former);
-    const read = kept === undefined ? undefined : parseRunDocument(kept.text);
-    return read?.ok === true ? read.content : undefined;
+    const stored = await runs.get(former);
+    const link = stored === undefined ? undefined : parseRunDocument(stored.text);
+    return link?.ok === true ? link.content : undefined;
   } finally {
     runs.close();
   }
@@ -133,7 +133,7 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
   try {
     if (kind === "query") {
       const request = parseUrlQuery(address.search);
-      if (request?.kind === "chapter") return request;
+      if (request?.kind === "lesson") return request;
       const asked = await resolveRequestedRun(request);
       return asked && { kind, asked };
     }
@@ -141,10 +141,10 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
       const content = await loadAutosave();
       return content && { kind, content };
     }
-    const read = kind === "link" ? parseLink(getFragment(address)) : undefined;
+    const link = kind === "link" ? parseLink(getFragment(address)) : undefined;
     // A lesson with questions starts only after the page has loaded.
-    return read?.ok === true && read.content.chapter === undefined
-      ? { kind: "link", content: read.content }
+    return link?.ok === true && link.content.chapter === undefined
+      ? { kind: "link", content: link.content }
       : undefined;
   } catch {
     // The page reads the address again later, and then shows the error.
@@ -153,14 +153,14 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
 }
 
 export function getInitialRunInputs(first: InitialRun): RunInputs {
-  if (first.kind === "chapter") return first.scenario.inputs;
+  if (first.kind === "lesson") return first.scenario.inputs;
   return first.kind === "query" ? first.asked.run.inputs : first.content.inputs;
 }
 
 /** Advances the first run to its starting time. Returns false if the user cancels. */
 async function goOnWith(services: AppServices, first: InitialRun): Promise<boolean> {
   const { session, store } = services;
-  if (first.kind === "chapter") {
+  if (first.kind === "lesson") {
     followLecture(services, first.lectureName);
     // The run of the lesson is already open.
     await resumeOpenLesson(services, first.scenario);
@@ -262,7 +262,7 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
   });
   // Each queued task reads the current history entry when it runs, so the last navigation wins.
   const queue = new SerialQueue();
-  const next = (go: () => Promise<void>) => void queue.take(() => notifyOnError(services, go));
+  const next = (task: () => Promise<void>) => void queue.take(() => notifyOnError(services, task));
   const onHashChange = (): void => {
     dropOutdatedLink();
     if (isDrillLink(location.hash)) openDrillLink(services);

@@ -24,11 +24,11 @@ export function openDrillLink({ store }: AppServices): void {
 /** The views to open, the oldest first, or the problem with the address. Undefined leaves the choice to the run. */
 function readRequest(): readonly MainViewName[] | string | undefined {
   if (isDrillLink(location.hash)) return ["drill"];
-  const asked = new URLSearchParams(location.search).get(VIEW_PARAM);
+  const requested = new URLSearchParams(location.search).get(VIEW_PARAM);
   const earlier = readEntryViews();
-  if (earlier !== undefined || asked === null) return earlier;
-  const name = VIEW_NAMES.find((known) => known === asked);
-  if (name === undefined) return `There is no view “${asked}”. Choose one of these: ${VIEW_NAMES.join(", ")}.`;
+  if (earlier !== undefined || requested === null) return earlier;
+  const name = VIEW_NAMES.find((view) => view === requested);
+  if (name === undefined) return `There is no view “${requested}”. Choose one of these: ${VIEW_NAMES.join(", ")}.`;
   return name === "cluster" ? [] : [VIEWS[name].view];
 }
 

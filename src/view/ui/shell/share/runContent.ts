@@ -68,10 +68,10 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
   const { playing, playbackRate, scenario, view, searchK, branches, currentBranch } = store.getState();
   const { panel } = store.getState();
   const selected = captureSelection(store.getState());
-  const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
+  const isAtRest = frame !== undefined && !frame.playing && frame.opening === undefined;
   return {
     inputs,
-    place: stands ? getPosition(frame) : { at, events: undefined, hash: undefined },
+    place: isAtRest ? getPosition(frame) : { at, events: undefined, hash: undefined },
     speed: frame?.playbackRate ?? playbackRate,
     playing: frame?.playing ?? playing,
     lesson: scenario?.name,
@@ -81,10 +81,10 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
     ...(searchK === undefined ? {} : { neighbours: searchK }),
     branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
     modeSwitch: currentBranch.modeSwitch,
-    branches: branches.map(({ name, inputs: kept, at: left, modeSwitch }) => ({
+    branches: branches.map(({ name, inputs: branchInputs, at: branchAt, modeSwitch }) => ({
       name,
-      inputs: kept,
-      at: left,
+      inputs: branchInputs,
+      at: branchAt,
       modeSwitch,
     })),
   };
@@ -96,12 +96,12 @@ export function pauseAndCaptureRun(services: AppServices): Promise<{
   readonly wasPlaying: boolean;
 }> {
   const { session, frames } = services;
-  const seen = frames.latest;
+  const frame = frames.latest;
   return queueRunChange(services, async () => {
     // Close any what-if preview, because it is the real run that is captured.
-    if (seen?.preview !== undefined) await session.showPreview(undefined).then(() => waitForFreshFrame(frames));
+    if (frame?.preview !== undefined) await session.showPreview(undefined).then(() => waitForFreshFrame(frames));
     // After a wait, only a new frame tells if the run plays.
-    if (frames.latest !== seen) await waitForFreshFrame(frames);
+    if (frames.latest !== frame) await waitForFreshFrame(frames);
     const { playing } = await waitForFrame(frames, ({ opening }) => opening === undefined);
     await session.pause();
     await waitForFreshFrame(frames);
@@ -113,8 +113,8 @@ export function pauseAndCaptureRun(services: AppServices): Promise<{
 const RESULT_PAGE_NAME = "shop";
 
 function findBuiltInScenario(name: string | undefined): LoadedScenario | undefined {
-  const found = name === undefined ? undefined : loadBuiltInScenario(name);
-  return found?.ok === true ? builtInToLoadedScenario(found.value) : undefined;
+  const loaded = name === undefined ? undefined : loadBuiltInScenario(name);
+  return loaded?.ok === true ? builtInToLoadedScenario(loaded.value) : undefined;
 }
 
 /** Moves a run that stands at the moment's time to the exact point in that instant, and returns its frame. */
@@ -145,7 +145,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   const { session, frames, store } = services;
   const { place, speed, reached = place.at } = content;
   const { scenario: leftLesson } = store.getState();
-  const left = isNew ? await session.inputs() : undefined;
+  const previous = isNew ? await session.inputs() : undefined;
   const wasPlaying = frames.latest?.playing ?? true;
   await session.pause();
   if (!(await session.open(content.inputs, reached))) {
@@ -157,20 +157,20 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
     await session.seek(place.at);
     await waitForFreshFrame(frames);
   }
-  const there = await seekToMoment(services, place);
-  if (left !== undefined) store.getState().recordRunOpened({ ...left, scenario: leftLesson });
+  const frame = await seekToMoment(services, place);
+  if (previous !== undefined) store.getState().recordRunOpened({ ...previous, scenario: leftLesson });
   restoreViewState(services, content);
   await restoreView(services, content, isNew);
   await session.setPlaybackRate(speed);
-  const kept = await restoreSavedLesson(content);
+  const restored = await restoreSavedLesson(content);
   // A lesson controls how far its own run plays.
-  if (kept?.left !== undefined) await resumeOpenLesson(services, kept.scenario, kept.left);
+  if (restored?.left !== undefined) await resumeOpenLesson(services, restored.scenario, restored.left);
   else {
-    if (kept !== undefined) store.getState().openScenario(kept.scenario);
+    if (restored !== undefined) store.getState().openScenario(restored.scenario);
     await (content.playing && content.puzzle === undefined ? session.play() : session.pause());
   }
   if (place.hash === undefined) return { isOpen: true, hash: "unknown" };
-  return { isOpen: true, hash: there.runHash === place.hash ? "same" : "other" };
+  return { isOpen: true, hash: frame.runHash === place.hash ? "same" : "other" };
 }
 
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
@@ -205,16 +205,16 @@ function restoreViewState({ store }: AppServices, content: RunContent): void {
 
 /** The notice for a shared run. An older model is mentioned only if the run may be different now. */
 export function describeSharedRun({ inputs, place }: RunContent, { hash }: OpenedRun): string {
-  const where = `Opened a shared run at ${formatClock(place.at)}.`;
+  const notice = `Opened a shared run at ${formatClock(place.at)}.`;
   const { modelVersion } = inputs;
-  if (hash === "same") return `${where} It matches the original exactly.`;
+  if (hash === "same") return `${notice} It matches the original exactly.`;
   if (modelVersion === MODEL_VERSION) {
-    if (hash === "unknown") return where;
-    return `${where} It does not match the original.`;
+    if (hash === "unknown") return notice;
+    return `${notice} It does not match the original.`;
   }
-  const made = `It was made with an older model (version ${modelVersion}, now ${MODEL_VERSION})`;
+  const versionNote = `It was made with an older model (version ${modelVersion}, now ${MODEL_VERSION})`;
   if (hash === "unknown") {
-    return `${where} ${made} and has no run hash, so it cannot be compared with the original.`;
+    return `${notice} ${versionNote} and has no run hash, so it cannot be compared with the original.`;
   }
-  return `${where} ${made} and now behaves differently, so its run hash has changed.`;
+  return `${notice} ${versionNote} and now behaves differently, so its run hash has changed.`;
 }

@@ -31,20 +31,20 @@ export function captureSearch(state: ViewState): SavedSearch | undefined {
   const { query, search, clients, view } = state;
   const { text, itemId, label, isExample } = query;
   const embedded = query.vector && text !== "" && needsModel(state) && { vector: encodeVectorBase64(query.vector) };
-  const asked = isExample
+  const savedQuery = isExample
     ? {}
     : itemId === undefined
       ? { text: shorten(text), ...embedded }
       : { similarTo: shorten(itemId) };
   const isOnMap = view === "map" && label !== "";
   // Without its lesson, the panel would show the results and marks that the lesson withholds.
-  if (selectLessonProgress(state) !== undefined) return isOnMap ? asked : undefined;
+  if (selectLessonProgress(state) !== undefined) return isOnMap ? savedQuery : undefined;
   // A link keeps the search even while something hides its panel.
   const isOpen = state.panelMode !== "closed" && (state.panel === "search" || isShardOverview(state));
   const page = isOpen ? search.page : undefined;
   if (page === undefined && !isOnMap && (isExample || label === "")) return undefined;
   return {
-    ...asked,
+    ...savedQuery,
     page,
     result: page === "item" ? shorten(search.item?.id) : undefined,
     marked: shorten(selectMarkedResult(state)),
@@ -60,11 +60,11 @@ async function findSimilarQuery({ store, session }: AppServices, id: string): Pr
   const draft = rows.find((row) => row.id === id)?.drafts[0];
   if (draft !== undefined) return createVectorQuery({ id, payload: draft.payload, values: draft.embedding });
   const { news } = await session.ask(store.getState().sharded ? "storeItems" : "holdings", INITIAL_HOLDINGS_CURSOR);
-  const at = news.ids.indexOf(id);
-  const payload = news.payloads[at];
+  const index = news.ids.indexOf(id);
+  const payload = news.payloads[index];
   if (payload === undefined) return EMPTY_QUERY;
-  const values = news.embeddings.slice(at * news.dimension, (at + 1) * news.dimension);
-  return createVectorQuery({ id, payload, values: news.areReembedded[at] ? toFirstModelVector(values) : values });
+  const values = news.embeddings.slice(index * news.dimension, (index + 1) * news.dimension);
+  return createVectorQuery({ id, payload, values: news.areReembedded[index] ? toFirstModelVector(values) : values });
 }
 
 /** Opening a link never loads the model. Without a usable vector, the query waits for Enter. */

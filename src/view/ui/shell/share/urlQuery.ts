@@ -41,7 +41,7 @@ function isFile(name: string): boolean {
 /** What a query string requests: a vector file, a lesson, a built-in scenario, a scenario file, or just a seed. */
 type UrlRequest =
   | { readonly kind: "data"; readonly from: string }
-  | { readonly kind: "chapter"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined }
+  | { readonly kind: "lesson"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined }
   | { readonly kind: "builtIn"; readonly scenario: LoadedScenario }
   | { readonly kind: "file"; readonly name: string; readonly seed: number | undefined }
   | { readonly kind: "seed"; readonly seed: number }
@@ -60,7 +60,7 @@ function parseLessonRequest(parameters: URLSearchParams, seed: number | undefine
   const scenario = loadBuiltInLesson(name, seed);
   return "problem" in scenario
     ? { kind: "wrong", problem: scenario.problem }
-    : { kind: "chapter", scenario, lectureName };
+    : { kind: "lesson", scenario, lectureName };
 }
 
 /** Returns undefined if nothing is requested. The order of precedence is `data`, `lesson`, `lecture`, `scenario`, `seed`. */
@@ -139,7 +139,7 @@ export async function openFromUrlQuery(services: AppServices, query: string): Pr
   switch (request?.kind) {
     case "data":
       return openDialog({ kind: "load", request: { from: request.from } });
-    case "chapter":
+    case "lesson":
       followLecture(services, request.lectureName);
       return playLesson(services, request.scenario);
     case "builtIn":

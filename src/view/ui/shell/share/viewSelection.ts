@@ -85,10 +85,10 @@ export async function restoreSelection(
   const search = readSearch(view, saved);
   if (search !== undefined) await restoreSearch(services, search);
   const { spacetime, why, followed, client = 1 } = saved;
-  const [replicaId, one, other] = [saved.replica, ...(saved.pair ?? [])].map(
+  const [replicaId, first, second] = [saved.replica, ...(saved.pair ?? [])].map(
     (id) => replicas.find((replica) => replica.replicaId === id)?.replicaId,
   );
-  const mapPair: ReplicaPair | undefined = one && other && one !== other ? [one, other] : undefined;
+  const mapPair: ReplicaPair | undefined = first && second && first !== second ? [first, second] : undefined;
   const state = store.getState();
   // An item is followed only while the side panel is open, and an iframe has no side panel.
   const isFollowing = followed !== undefined && !isEmbedded();

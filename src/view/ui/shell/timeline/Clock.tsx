@@ -17,14 +17,14 @@ function RunningClock() {
   const { frames } = useServices();
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    let shown = "";
+    let shownText = "";
     return frames.subscribe(({ virtualNow }, isKeyFrame) => {
       if (!isKeyFrame) return;
       const text = formatClock(virtualNow);
-      if (text === shown || element.current === null) return;
+      if (text === shownText || element.current === null) return;
       element.current.textContent = text;
       element.current.toggleAttribute("data-long", text.length > MAX_FULL_SIZE_LENGTH);
-      shown = text;
+      shownText = text;
     });
   }, [frames]);
   return (
@@ -46,7 +46,7 @@ function TimeInput({ onClose }: { readonly onClose: () => void }) {
   const [isWrong, setWrong] = useState(false);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.select(), []);
-  const go = () => {
+  const submit = () => {
     const at = parseTimeInput(text, now);
     if (at === undefined) {
       setWrong(true);
@@ -61,7 +61,7 @@ function TimeInput({ onClose }: { readonly onClose: () => void }) {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        go();
+        submit();
       }}
     >
       <input
@@ -91,16 +91,16 @@ function TimeInput({ onClose }: { readonly onClose: () => void }) {
 
 export function Clock() {
   const requests = useView((state) => state.clockFocusRequests);
-  const [answered, setAnswered] = useState(requests);
-  const isTyped = requests !== answered;
+  const [handled, setAnswered] = useState(requests);
+  const isTyped = requests !== handled;
   const { store } = useServices();
-  const open = () => store.getState().askForTime();
+  const openInput = () => store.getState().askForTime();
   return (
     <div className="time-clock-box relative">
       {isTyped ? <TimeInput onClose={() => setAnswered(requests)} /> : <RunningClock />}
       {isTyped ? null : (
         <Tooltip text={`Jump to a time (${formatShortcut("j")})`}>
-          <button type="button" className="time-clock-open cover" aria-label="Jump to a time" onClick={open} />
+          <button type="button" className="time-clock-open cover" aria-label="Jump to a time" onClick={openInput} />
         </Tooltip>
       )}
     </div>

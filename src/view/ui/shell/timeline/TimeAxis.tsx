@@ -26,10 +26,10 @@ function onScaleChange(changed: () => void): () => void {
   return () => observer.disconnect();
 }
 
-/** The factor by which the page enlarges the text at `place`; 1 until that element is on the page. */
-function useUiScale(place: RefObject<HTMLElement | null>): number {
-  const read = useCallback(() => (place.current === null ? 1 : readUiScale(place.current)), [place]);
-  return useSyncExternalStore(onScaleChange, read);
+/** The factor by which the page enlarges the text at `ref`; 1 until that element is on the page. */
+function useUiScale(ref: RefObject<HTMLElement | null>): number {
+  const readScale = useCallback(() => (ref.current === null ? 1 : readUiScale(ref.current)), [ref]);
+  return useSyncExternalStore(onScaleChange, readScale);
 }
 
 interface TimeAxisProps {

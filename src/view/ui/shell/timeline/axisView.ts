@@ -70,7 +70,7 @@ export class AxisView {
   readonly #reader: AxisInspector;
   readonly #undo: (() => void)[] = [];
   readonly #plot: CanvasSurface;
-  #painted = "";
+  #paintedKey = "";
   readonly #past = new LaneCache();
   #pieces: { version: number; runId: number; list: readonly LeaderInterval[] } | undefined;
 
@@ -78,7 +78,7 @@ export class AxisView {
     const { elements, services, axis } = parts;
     this.#parts = parts;
     this.#plot = new CanvasSurface(elements.plot, () => {
-      this.#painted = "";
+      this.#paintedKey = "";
       this.#draw();
     });
     this.#reader = new AxisInspector({
@@ -86,18 +86,18 @@ export class AxisView {
       axis,
       rows: parts.rows,
       state: () => this.#state,
-      place: () => this.#place,
+      place: () => this.#viewport,
       pieces: () => this.#bandPieces,
       outages: () => this.#outages,
-      emphasised: () => this.#emphasised,
+      emphasised: () => this.#emphasisedId,
     });
     this.#marks = new MarkerLayer(elements.marks, {
       label: this.#reader.labelMark,
       read: (mark) => axis.getState().readInstant(mark.at, this.#now),
       choose: ({ at, event }) => {
         axis.getState().read(undefined);
-        const own = { shard: getShownShard(this.#state), at, sequence: event.sequence };
-        void seekTo(services, this.#state.allShards === undefined ? own : at);
+        const target = { shard: getShownShard(this.#state), at, sequence: event.sequence };
+        void seekTo(services, this.#state.allShards === undefined ? target : at);
       },
       leave: () => axis.getState().read(undefined),
       words: (mark) => describeTimelineMark(mark, getEventContext(this.#state)),
@@ -105,7 +105,7 @@ export class AxisView {
     this.#undo.push(
       attachAxisGestures(elements.surface, {
         store: axis,
-        place: () => this.#place,
+        place: () => this.#viewport,
         rowAt: (y) => this.#rowAt(y),
         services,
       }),
@@ -135,10 +135,10 @@ export class AxisView {
   }
 
   get #playhead(): number {
-    return this.#shown?.virtualNow ?? this.#parts.services.frames.latest?.virtualNow ?? ZERO;
+    return this.#shownFrame?.virtualNow ?? this.#parts.services.frames.latest?.virtualNow ?? ZERO;
   }
 
-  #shown: Frame | undefined;
+  #shownFrame: Frame | undefined;
 
   get #window(): TimeWindow {
     return snapToPixels(
@@ -153,11 +153,11 @@ export class AxisView {
     return Math.max(0, this.#plot.size.width - this.#parts.rows.valueWidth);
   }
 
-  get #place(): AxisViewport {
+  get #viewport(): AxisViewport {
     return { window: this.#window, width: Math.max(1, this.#width), now: this.#now, playhead: this.#playhead };
   }
 
-  get #emphasised(): ReplicaId | undefined {
+  get #emphasisedId(): ReplicaId | undefined {
     return selectEmphasisedReplica(this.#state);
   }
 
@@ -185,7 +185,7 @@ export class AxisView {
     const { leaders } = allShards;
     if (this.#shardPieces?.of !== leaders) {
       this.#shardPieces = { of: leaders, list: leaders.map(buildLeaderIntervals) };
-      this.#painted = "";
+      this.#paintedKey = "";
     }
     return this.#shardPieces.list;
   }
@@ -196,7 +196,7 @@ export class AxisView {
     const history = selectVisibleOutages(this.#state);
     if (this.#outageBars?.of !== history) {
       this.#outageBars = { of: history, bars: buildOutageBars(history, this.#state.clients.length) };
-      this.#painted = "";
+      this.#paintedKey = "";
     }
     return this.#outageBars.bars;
   }
@@ -214,9 +214,9 @@ export class AxisView {
 
   readonly #onFrame = (frame: Frame, isKeyFrame: boolean): void => {
     if (!isKeyFrame) return;
-    const before = this.#shown?.virtualNow;
+    const before = this.#shownFrame?.virtualNow;
     const wasInside = before !== undefined && this.#isInside(before);
-    this.#shown = frame;
+    this.#shownFrame = frame;
     const { virtualNow } = frame;
     // Keep the playhead in view, unless the user has panned away from it during playback.
     const isCarried = virtualNow !== before && (!frame.playing || wasInside);
@@ -224,16 +224,16 @@ export class AxisView {
     this.#draw();
   };
 
-  #isInside(at: number): boolean {
+  #isInside(time: number): boolean {
     const { start, span } = this.#parts.axis.getState().shownAt(this.#now);
-    return at >= start && at <= start + span;
+    return time >= start && time <= start + span;
   }
 
   readonly #draw = (): void => {
     if (this.#width === 0) return;
     const { elements, rows } = this.#parts;
-    const place = this.#place;
-    const { window, width, now, playhead } = place;
+    const viewport = this.#viewport;
+    const { window, width, now, playhead } = viewport;
     const playheadX = timeToX(window, width, playhead);
     this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
     const { travelled, allShards, layout, showsProtocolMarks } = this.#state;
@@ -242,30 +242,30 @@ export class AxisView {
     const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
     // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
-    const shown = layout.isTimelineExpanded || showsProtocolMarks ? marks : omitMinorMarks(marks);
-    this.#marks.draw({ marks: shown, window, width, row: rows.marks, target, fact });
+    const shownMarks = layout.isTimelineExpanded || showsProtocolMarks ? marks : omitMinorMarks(marks);
+    this.#marks.draw({ marks: shownMarks, window, width, row: rows.marks, target, fact });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
     setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);
-    this.#drawHairline(place);
+    this.#drawHairline(viewport);
   };
 
   #paint(window: TimeWindow, nowX: number, playheadX: number): void {
     const { elements, rows } = this.#parts;
     const { lanes, lanesVersion, runId } = this.#state;
     const { size, resolution: ratio, palette } = this.#plot;
-    const grown = Math.round(nowX * ratio);
-    const at = `${window.start} ${window.span} ${grown} ${Math.round(playheadX * ratio)} ${this.#width}`;
+    const endPixel = Math.round(nowX * ratio);
+    const paintKey = `${window.start} ${window.span} ${endPixel} ${Math.round(playheadX * ratio)} ${this.#width}`;
     const shards = this.#shards;
     const outages = this.#outages;
-    const greyTerms = this.#shown && listGreyTerms(this.#shown);
-    const key = `${runId} ${lanesVersion} ${at} ${this.#emphasised} ${greyTerms}`;
-    if (key === this.#painted) return;
-    this.#painted = key;
+    const greyTerms = this.#shownFrame && listGreyTerms(this.#shownFrame);
+    const key = `${runId} ${lanesVersion} ${paintKey} ${this.#emphasisedId} ${greyTerms}`;
+    if (key === this.#paintedKey) return;
+    this.#paintedKey = key;
     fitCanvas(elements.canvas, { width: size.width, height: rows.height }, ratio);
     const context = elements.canvas.getContext("2d");
     if (context === null) return;
     const width = this.#width;
-    const picture = {
+    const scene = {
       width,
       pixelRatio: ratio,
       rows,
@@ -279,22 +279,22 @@ export class AxisView {
       shards,
       outages,
       leaderless: this.#leaderless,
-      emphasised: this.#emphasised,
-      xOf: (at: number) => timeToX(window, width, at),
+      emphasised: this.#emphasisedId,
+      xOf: (time: number) => timeToX(window, width, time),
     };
-    paintAxis(context, picture, this.#past);
+    paintAxis(context, scene, this.#past);
   }
 
-  #drawHairline(place: AxisViewport): void {
+  #drawHairline(viewport: AxisViewport): void {
     const { hairline, hairlineLabel, surface } = this.#parts.elements;
-    const point = cursorPosition(this.#parts.axis, place);
+    const point = cursorPosition(this.#parts.axis, viewport);
     setVisible(hairline, point !== undefined);
     if (point === undefined) return;
     const { at, x } = point;
     hairline.style.transform = `translateX(${x}px)`;
     hairlineLabel.textContent = formatClock(at);
     const half = hairlineLabel.offsetWidth / 2;
-    hairlineLabel.style.transform = `translateX(${Math.min(Math.max(x, half), place.width - half)}px)`;
+    hairlineLabel.style.transform = `translateX(${Math.min(Math.max(x, half), viewport.width - half)}px)`;
     surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
   }
 

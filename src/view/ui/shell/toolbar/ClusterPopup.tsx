@@ -49,10 +49,10 @@ function describeShards(shards: ShardsConfig | undefined): string {
 
 /** The icon for shards: a small table of rows and columns. */
 function ShardsIcon({ width }: { readonly width: number }) {
-  const places = [0, 1, 2].flatMap((row) => [0, 1, 2].map((column) => [row, column] as const));
+  const cells = [0, 1, 2].flatMap((row) => [0, 1, 2].map((column) => [row, column] as const));
   return (
     <svg width={width} height={30} aria-hidden="true">
-      {places.map(([row, column]) => (
+      {cells.map(([row, column]) => (
         <circle
           key={`${row} ${column}`}
           cx={8.5 + 15 * column}
@@ -108,8 +108,8 @@ async function queryShardingBlocker(session: ClusterSession): Promise<string | u
 
 function ShardedChoice(props: ChoiceProps) {
   const { answer } = useRunQuery(queryShardingBlocker);
-  const locked = useView(whyShardingIsLocked);
-  return <Choice {...props} unavailable={props.isChosen ? undefined : (locked ?? answer)} />;
+  const lockReason = useView(whyShardingIsLocked);
+  return <Choice {...props} unavailable={props.isChosen ? undefined : (lockReason ?? answer)} />;
 }
 
 function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; readonly onClose: () => void }) {
@@ -123,16 +123,22 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
   return (
     <>
       {REGION_PRESETS.filter(({ isFeatured }) => isFeatured).map(({ name, draft }) => {
-        const places = formatList(draft.rows.map((row) => `${row.replicas} in ${row.name}`));
+        const regionList = formatList(draft.rows.map((row) => `${row.replicas} in ${row.name}`));
         const start = () => {
           onClose();
-          if (places !== current)
+          if (regionList !== current)
             void restartWithConfig(services, countDraftReplicas(draft.rows), (config) =>
               applyRegionDraft(config, draft),
             );
         };
         return (
-          <Choice key={name} name={name} words={`Replicas: ${places}.`} isChosen={places === current} onChoose={start}>
+          <Choice
+            key={name}
+            name={name}
+            words={`Replicas: ${regionList}.`}
+            isChosen={regionList === current}
+            onChoose={start}
+          >
             {icon}
           </Choice>
         );
@@ -153,7 +159,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
   const offersRegions = useView((state) => selectSupports(state, "regions")) && !isPuzzle;
   // Regions take the place of the modes. A sharded cluster keeps the modes' rows, which end the sharding.
   const listsModes = !useContext(ToolbarShowsModes) || !offersRegions;
-  const chosen = useRef<HTMLButtonElement>(null);
+  const chosenRef = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
     // A puzzle's cluster stays sharded, so there the mode applies to each shard.
@@ -190,7 +196,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
   }, [hasDialog, onOpen]);
   if (cluster === undefined) return null;
   const chosenMode = shards === undefined ? cluster.mode : undefined;
-  const open = (id: ActionId) => {
+  const runAction = (id: ActionId) => {
     onOpen(false);
     void performAction(actionById(id), services);
   };
@@ -203,7 +209,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
           <Popover.Popup
             className="popup mode-list pad-y-2 pad-x-2"
             data-wide={shards === undefined ? undefined : ""}
-            initialFocus={chosen}
+            initialFocus={chosenRef}
             finalFocus={anchor}
             onKeyDown={onKeyDown}
           >
@@ -215,13 +221,13 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
               <QuorumNotes cluster={cluster} />
             </div>
             <ul className="pad-y-2">
-              {(listsModes ? MODE_DISPLAY_ORDER : []).map((kind, at) => (
+              {(listsModes ? MODE_DISPLAY_ORDER : []).map((kind, index) => (
                 <Choice
                   key={kind}
-                  ref={kind === chosenMode ? chosen : undefined}
+                  ref={kind === chosenMode ? chosenRef : undefined}
                   name={MODE_TITLES[kind]}
                   words={describeReplicationMode(kind, cluster)}
-                  digit={at + 1}
+                  digit={index + 1}
                   isChosen={kind === chosenMode}
                   onChoose={() => choose(kind)}
                 >
@@ -229,7 +235,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
                 </Choice>
               ))}
               <ShardedChoice
-                ref={shards === undefined && listsModes ? undefined : chosen}
+                ref={shards === undefined && listsModes ? undefined : chosenRef}
                 name="Sharded cluster"
                 words={describeShards(shards)}
                 digit={listsModes ? MODE_DISPLAY_ORDER.length + 1 : undefined}
@@ -259,17 +265,17 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
                     />
                   </>
                 ) : null}
-                <Button aria-haspopup="dialog" onClick={() => open("cluster")}>
+                <Button aria-haspopup="dialog" onClick={() => runAction("cluster")}>
                   Describe your cluster…
                 </Button>
               </div>
             )}
             {shards === undefined ? null : <ShardOptions shards={shards} />}
             <div className="mode-links row wrap pad-y-2 pad-x-2">
-              <LinkButton onPress={() => open("settings")}>Settings</LinkButton>
-              {canCompare ? <LinkButton onPress={() => open("view-compare")}>Compare modes</LinkButton> : null}
-              <LinkButton onPress={() => open("databases")}>Equivalent database settings</LinkButton>
-              <LinkButton onPress={() => open("worth")}>Benefit of sharding</LinkButton>
+              <LinkButton onPress={() => runAction("settings")}>Settings</LinkButton>
+              {canCompare ? <LinkButton onPress={() => runAction("view-compare")}>Compare modes</LinkButton> : null}
+              <LinkButton onPress={() => runAction("databases")}>Equivalent database settings</LinkButton>
+              <LinkButton onPress={() => runAction("worth")}>Benefit of sharding</LinkButton>
             </div>
           </Popover.Popup>
         </Popover.Positioner>

@@ -26,7 +26,7 @@ function ThemeItems() {
   const { store } = useServices();
   const theme = useView((state) => state.theme);
   return (
-    <Menu.RadioGroup value={theme} onValueChange={(chosen: ThemeChoice) => store.getState().chooseTheme(chosen)}>
+    <Menu.RadioGroup value={theme} onValueChange={(choice: ThemeChoice) => store.getState().chooseTheme(choice)}>
       {themes.map(({ value, label }) => (
         <Menu.RadioItem key={value} className="menu-item" value={value} closeOnClick>
           {label}
@@ -56,7 +56,7 @@ function SingleKeysItem() {
   const { store } = useServices();
   const hasSingleKeyShortcuts = useView((state) => state.hasSingleKeyShortcuts);
   return (
-    <CheckItem checked={hasSingleKeyShortcuts} onChange={(on) => store.getState().allowSingleKeyShortcuts(on)}>
+    <CheckItem checked={hasSingleKeyShortcuts} onChange={(isOn) => store.getState().allowSingleKeyShortcuts(isOn)}>
       Single-key shortcuts
     </CheckItem>
   );

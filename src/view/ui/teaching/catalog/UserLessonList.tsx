@@ -14,9 +14,9 @@ import { openScenario } from "../lessons/openScenario.ts";
 
 /** Title and description of a saved lesson, or the reason why it cannot be read. */
 function describeSavedLesson({ text }: StoredLesson): { readonly title: string; readonly about: string } {
-  const read = parseScenarioText(text);
-  const part = read.ok ? decodeLesson(read.value) : undefined;
-  if (part === undefined) return { title: "Unreadable lesson", about: read.ok ? "" : read.problem };
+  const parsed = parseScenarioText(text);
+  const part = parsed.ok ? decodeLesson(parsed.value) : undefined;
+  if (part === undefined) return { title: "Unreadable lesson", about: parsed.ok ? "" : parsed.problem };
   const { title, facts, scenes } = part;
   const length = `${plural(facts.minutes, "minute")}, ${plural(scenes.length, "scene")}`;
   return { title: title === "" ? "Untitled" : title, about: `${facts.question} ${length}`.trim() };
@@ -26,8 +26,8 @@ function describeSavedLesson({ text }: StoredLesson): { readonly title: string; 
 export function UserLessonList({ query }: { readonly query: string }) {
   const services = useServices();
   const close = useCloseDialog();
-  const [kept, setKept] = useState(() => loadStoredLessons());
-  const open = (work: () => Promise<unknown>) => {
+  const [lessons, setKept] = useState(() => loadStoredLessons());
+  const closeAndRun = (work: () => Promise<unknown>) => {
     close();
     void notifyOnError(services, work);
   };
@@ -36,7 +36,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
     if (services.store.getState().lessonDraft?.id === id) services.store.getState().closeDraft();
     setKept(loadStoredLessons());
   };
-  const matches = kept
+  const matches = lessons
     .map((lesson) => ({ lesson, ...describeSavedLesson(lesson) }))
     .filter(({ title, about }) => matchesQuery({ title, description: about, synonyms: [] }, query));
   if (query !== "" && matches.length === 0) return null;
@@ -45,7 +45,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
       <h3 className="catalog-heading bold" id="own-lessons">
         My lessons
       </h3>
-      {kept.length === 0 ? (
+      {lessons.length === 0 ? (
         <p className="note pad-x-1">
           To write a lesson, pause any run and choose Run, then “Add a scene” from the menu.
         </p>
@@ -59,12 +59,12 @@ export function UserLessonList({ query }: { readonly query: string }) {
             </div>
             <Button
               aria-label={`Start: ${title}`}
-              onClick={() => open(() => openScenario(services, lesson.text, lesson.id))}
+              onClick={() => closeAndRun(() => openScenario(services, lesson.text, lesson.id))}
             >
               <Play size={16} aria-hidden="true" />
               Start
             </Button>
-            <Button aria-label={`Edit: ${title}`} onClick={() => open(() => editSavedLesson(services, lesson))}>
+            <Button aria-label={`Edit: ${title}`} onClick={() => closeAndRun(() => editSavedLesson(services, lesson))}>
               <Pencil size={16} aria-hidden="true" />
               Edit
             </Button>

@@ -37,22 +37,27 @@ interface LessonProps {
 
 function MetadataForm({ lesson, onChange }: LessonProps) {
   const { title, facts } = lesson;
-  const take = (parts: Partial<LessonMetadata>) => onChange({ ...lesson, facts: { ...facts, ...parts } });
+  const setFacts = (parts: Partial<LessonMetadata>) => onChange({ ...lesson, facts: { ...facts, ...parts } });
   const minutes = (value: number) =>
-    Number.isInteger(value) ? take({ minutes: value }) : "Enter a whole number of minutes.";
+    Number.isInteger(value) ? setFacts({ minutes: value }) : "Enter a whole number of minutes.";
   return (
     <section className="rows gap-3" aria-label="Lesson details">
       <h3 className="bold">Lesson details</h3>
       <TextField label="Title" value={title} onText={(text) => onChange({ ...lesson, title: text })} />
-      <TextField label="Main question" lines={2} value={facts.question} onText={(question) => take({ question })} />
+      <TextField label="Main question" lines={2} value={facts.question} onText={(question) => setFacts({ question })} />
       <NumberField range={{ label: "Minutes", unit: "", min: 1, max: 600 }} value={facts.minutes} onValue={minutes} />
-      <TextField label="Takeaway" lines={2} value={facts.takeHome} onText={(takeHome) => take({ takeHome })} />
-      <TextField label="Suggested experiment" lines={2} value={facts.tryThis} onText={(tryThis) => take({ tryThis })} />
+      <TextField label="Takeaway" lines={2} value={facts.takeHome} onText={(takeHome) => setFacts({ takeHome })} />
+      <TextField
+        label="Suggested experiment"
+        lines={2}
+        value={facts.tryThis}
+        onText={(tryThis) => setFacts({ tryThis })}
+      />
       <ActionSelectors
         label="The experiment’s first step"
         actions={facts.firstStep ?? []}
         cluster={lesson.inputs.config.cluster}
-        onActions={(actions) => take({ firstStep: actions.length === 0 ? undefined : actions })}
+        onActions={(actions) => setFacts({ firstStep: actions.length === 0 ? undefined : actions })}
       />
     </section>
   );
@@ -68,8 +73,8 @@ function fileNameOf({ title }: LessonDraft): string {
 }
 
 /** Scrolls to the new link, which may be below the visible part of the dialog. */
-function intoView(opened: HTMLElement | null): void {
-  opened?.scrollIntoView({ block: "nearest" });
+function intoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
 }
 
 function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
@@ -107,17 +112,17 @@ function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
 }
 
 function ProblemList({ lesson, problems }: Pick<LessonProps, "lesson"> & { readonly problems: readonly string[] }) {
-  const open = listMissingTexts(lesson);
+  const missing = listMissingTexts(lesson);
   return (
     <div role="status">
       {problems.map((problem) => (
         <FieldError key={problem}>{problem}</FieldError>
       ))}
-      {open.length === 0 ? null : (
+      {missing.length === 0 ? null : (
         <details>
-          <summary>Still missing: {open.length}</summary>
+          <summary>Still missing: {missing.length}</summary>
           <ul className="points">
-            {open.map((point) => (
+            {missing.map((point) => (
               <li key={point}>{point}</li>
             ))}
           </ul>
@@ -130,7 +135,7 @@ function ProblemList({ lesson, problems }: Pick<LessonProps, "lesson"> & { reado
 /** Offers to replace the lesson's run with the open run. The author must confirm, because the scenes may not fit. */
 function ReplaceRunPrompt({ lesson, onChange }: LessonProps) {
   const services = useServices();
-  const [other, setOther] = useState<RunInputs>();
+  const [otherRun, setOther] = useState<RunInputs>();
   useEffect(() => {
     let isOver = false;
     void notifyOnError(services, () => getInputsIfDifferent(services, lesson)).then(
@@ -140,11 +145,11 @@ function ReplaceRunPrompt({ lesson, onChange }: LessonProps) {
       isOver = true;
     };
   }, [services, lesson]);
-  if (other === undefined) return null;
+  if (otherRun === undefined) return null;
   return (
     <div className="gap-3 row wrap">
       <p>This lesson was written for a different run.</p>
-      <Button onClick={() => onChange({ ...lesson, inputs: other })}>Use the current run</Button>
+      <Button onClick={() => onChange({ ...lesson, inputs: otherRun })}>Use the current run</Button>
     </div>
   );
 }

@@ -34,18 +34,18 @@ import { serializeLesson } from "../lessons/lessonSerialization.ts";
 
 /** The commands of a run as texts, which can be compared with another run's commands. */
 function serializeCommands({ commands, config }: RunInputs): readonly string[] {
-  return commandsToActions(clearScriptMarks({ modelVersion: 0, config, commands }).commands, config).map((one) =>
-    JSON.stringify(one),
+  return commandsToActions(clearScriptMarks({ modelVersion: 0, config, commands }).commands, config).map((action) =>
+    JSON.stringify(action),
   );
 }
 
-/** True when `now` has the configuration and all commands of `earlier`, so that the scenes still fit. */
-function continuesRun(earlier: RunInputs, now: RunInputs): boolean {
-  if (inputsDigest({ ...earlier, commands: [] }) !== inputsDigest({ ...now, commands: [] })) return false;
-  const wanted = serializeCommands(earlier);
-  let found = 0;
-  for (const text of serializeCommands(now)) if (text === wanted[found]) found += 1;
-  return found === wanted.length;
+/** True when `current` has the configuration and all commands of `earlier`, so that the scenes still fit. */
+function continuesRun(earlier: RunInputs, current: RunInputs): boolean {
+  if (inputsDigest({ ...earlier, commands: [] }) !== inputsDigest({ ...current, commands: [] })) return false;
+  const expected = serializeCommands(earlier);
+  let matched = 0;
+  for (const text of serializeCommands(current)) if (text === expected[matched]) matched += 1;
+  return matched === expected.length;
 }
 
 /** Returns the open run's inputs, or undefined if they match the lesson's. */
@@ -75,13 +75,13 @@ function createDraft(inputs: RunInputs): LessonDraft {
  */
 export async function addScene({ session, store }: AppServices): Promise<void> {
   await session.pause();
-  const open = await session.inputs();
-  const inputs = clearScriptMarks(open.inputs);
+  const current = await session.inputs();
+  const inputs = clearScriptMarks(current.inputs);
   const { lessonDraft, scenario } = store.getState();
-  const made = lessonDraft !== undefined && continuesRun(lessonDraft.inputs, inputs) ? lessonDraft : undefined;
-  const begun = made ?? (scenario && copyAsDraft(scenario, inputs)) ?? createDraft(inputs);
-  store.getState().editDraft(withSceneAt({ ...begun, inputs }, roundSceneTime(inputs, open.at)));
-  if (made === undefined && lessonDraft !== undefined) {
+  const existing = lessonDraft !== undefined && continuesRun(lessonDraft.inputs, inputs) ? lessonDraft : undefined;
+  const draft = existing ?? (scenario && copyAsDraft(scenario, inputs)) ?? createDraft(inputs);
+  store.getState().editDraft(withSceneAt({ ...draft, inputs }, roundSceneTime(inputs, current.at)));
+  if (existing === undefined && lessonDraft !== undefined) {
     store
       .getState()
       .notify(`“${lessonDraft.title}” uses a different run and is saved in Lessons. This is a new lesson.`);
@@ -101,24 +101,24 @@ export async function reopenLessonEditor(services: AppServices): Promise<void> {
   store.getState().openDialog({ kind: "ownLesson" });
 }
 
-function toPlayableLesson(own: LessonDraft) {
-  const { id, title, facts, scenes, until, inputs } = own;
+function toPlayableLesson(draft: LessonDraft) {
+  const { id, title, facts, scenes, until, inputs } = draft;
   const lesson = { facts, scenes, until };
   return {
     name: id,
     title,
     about: facts.question,
     inputs: markAllScripted(inputs),
-    at: lessonStartTime(own),
+    at: lessonStartTime(draft),
     speed: 1,
     lesson,
   };
 }
 
 /** Previews the lesson. The editor reopens when the user leaves it. */
-export async function playDraft(services: AppServices, own: LessonDraft): Promise<void> {
+export async function playDraft(services: AppServices, draft: LessonDraft): Promise<void> {
   services.store.getState().closeDialog();
-  await playLesson(services, toPlayableLesson(own));
+  await playLesson(services, toPlayableLesson(draft));
 }
 
 export function draftToScenarioText(lesson: LessonDraft): string {
@@ -126,8 +126,8 @@ export function draftToScenarioText(lesson: LessonDraft): string {
 }
 
 /** Converts the draft to the content of a share link. */
-export function draftToRunContent(own: LessonDraft): RunContent {
-  const scenario = toPlayableLesson(own);
+export function draftToRunContent(draft: LessonDraft): RunContent {
+  const scenario = toPlayableLesson(draft);
   return serializeLesson(scenario, scenario.lesson);
 }
 
@@ -141,24 +141,24 @@ export function saveLesson(lesson: LessonDraft): string | undefined {
 /** Opens a saved lesson and its run in the editor. `data` holds its vectors if the user has just imported them. */
 export async function editSavedLesson(
   services: AppServices,
-  kept: StoredLesson,
+  stored: StoredLesson,
   data?: ImportedDataset,
 ): Promise<void> {
-  const { id, text } = kept;
+  const { id, text } = stored;
   await loadWordVectorsIfNeeded(text);
-  const found = parseScenarioRun(text, id, data === undefined ? {} : { data });
+  const parsed = parseScenarioRun(text, id, data === undefined ? {} : { data });
   const { notify } = services.store.getState();
-  if ("problem" in found) {
-    if (found.wanted === undefined) return notify(found.problem);
-    const goOn = (loaded: ImportedDataset) => editSavedLesson(services, kept, loaded);
-    await openWithVectors(services, { by: "This lesson", data: found.wanted, goOn });
+  if ("problem" in parsed) {
+    if (parsed.wanted === undefined) return notify(parsed.problem);
+    const goOn = (dataset: ImportedDataset) => editSavedLesson(services, stored, dataset);
+    await openWithVectors(services, { by: "This lesson", data: parsed.wanted, goOn });
     return;
   }
-  const { title, lesson, at } = found;
+  const { title, lesson, at } = parsed;
   if (lesson === undefined) return notify(`“${title}” has no scenes.`);
-  const unsupported = whyUnsupported("lessonEditor", found.inputs.config);
+  const unsupported = whyUnsupported("lessonEditor", parsed.inputs.config);
   if (unsupported !== undefined) return notify(unsupported);
-  const inputs = clearScriptMarks(found.inputs);
+  const inputs = clearScriptMarks(parsed.inputs);
   await startRun(services, inputs, at, `Opened the run for “${title}”. Undo restores your run.`);
   await services.session.pause();
   const { facts, scenes, until } = lesson;

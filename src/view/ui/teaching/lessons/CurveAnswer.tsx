@@ -58,25 +58,25 @@ function changeDrawnCurve({ store }: AppServices, change: (points: readonly numb
 
 /** Submits the drawn curve as the answer. Has no effect if nothing was drawn. */
 function submitCurve(services: AppServices): void {
-  const drawn = getDrawnCurve(services.store.getState());
-  if (drawn !== undefined) answerLessonQuestion(services, drawn);
+  const sketch = getDrawnCurve(services.store.getState());
+  if (sketch !== undefined) answerLessonQuestion(services, sketch);
 }
 
 /** The field for the time from the question to its answer, and the button that submits the drawn curve. */
 export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
   const services = useServices();
   const lane = useView(useShallow(selectSketchLane));
-  const drawn = useView(getDrawnCurve);
+  const sketch = useView(getDrawnCurve);
   if (lane === undefined) return null;
   return (
     <div className="rows">
       <FieldFrame question={question} lane={lane}>
-        {drawn === undefined ? <p className="cover rows centre large strong">Draw here</p> : null}
+        {sketch === undefined ? <p className="cover rows centre large strong">Draw here</p> : null}
         <CurveField
           question={question}
           from={lane.from}
           to={lane.to}
-          drawn={drawn}
+          drawn={sketch}
           onDraw={(change) => changeDrawnCurve(services, change)}
           onDone={() => submitCurve(services)}
         />
@@ -84,10 +84,10 @@ export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
       <Button
         className="large lesson-next at-start"
         kind="main"
-        disabled={drawn === undefined}
+        disabled={sketch === undefined}
         onClick={() => submitCurve(services)}
       >
-        {drawn === undefined ? "Draw your curve first" : "Submit my curve"}
+        {sketch === undefined ? "Draw your curve first" : "Submit my curve"}
       </Button>
     </div>
   );
@@ -103,34 +103,34 @@ interface CurveOutcomeProps {
 function describeLargestError(
   question: DrawQuestion,
   { curve }: SceneAnswer,
-  drawn: readonly number[],
+  sketch: readonly number[],
   lane: SketchLane,
 ): string {
-  const { share, by } = widestGap(curve, drawn);
-  const at = toSeconds(lane.from) + (toSeconds(lane.to) - toSeconds(lane.from)) * share;
+  const { share, by } = widestGap(curve, sketch);
+  const seconds = toSeconds(lane.from) + (toSeconds(lane.to) - toSeconds(lane.from)) * share;
   const size = `${Math.abs(by).toFixed(1)} ${curveUnit(question)}`;
-  return `At ${at.toFixed(1)} s it was ${size} ${by < 0 ? "lower" : "higher"} than you drew.`;
+  return `At ${seconds.toFixed(1)} s it was ${size} ${by < 0 ? "lower" : "higher"} than you drew.`;
 }
 
 /** Shows both curves and describes their largest difference. */
 export function CurveOutcome({ question, truth, drawn }: CurveOutcomeProps) {
   const lane = useView(useShallow(selectSketchLane));
   if (lane === undefined) return null;
-  const words = drawn === undefined ? "The actual curve." : describeLargestError(question, truth, drawn, lane);
+  const caption = drawn === undefined ? "The actual curve." : describeLargestError(question, truth, drawn, lane);
   return (
     <figure className="rows">
       <FieldFrame question={question} lane={lane}>
         <CurvePlot
           drawn={drawn === undefined ? "" : curvePath(drawn, lane.highest)}
           truth={curvePath(truth.curve, lane.highest)}
-          name={words}
+          name={caption}
         />
       </FieldFrame>
       <figcaption>
         {drawn === undefined ? null : (
           <span className="quiet">The line is your guess. The shaded curve is the result. </span>
         )}
-        {words}
+        {caption}
       </figcaption>
     </figure>
   );

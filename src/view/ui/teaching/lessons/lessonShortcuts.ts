@@ -52,25 +52,25 @@ export function installLessonShortcuts(services: AppServices): () => void {
     const { hasSingleKeyShortcuts, whatIf } = services.store.getState();
     // Users can disable single-key shortcuts, because speech input may trigger them by mistake (WCAG 2.1.4).
     if (event.key.length === 1 && !hasSingleKeyShortcuts) return;
-    const take = (act: () => unknown) => {
+    const handle = (act: () => unknown) => {
       event.preventDefault();
       event.stopPropagation();
       if (!event.repeat) act();
     };
     const key = event.key.toLowerCase();
-    if (!event.repeat && handleSandboxKey(services, key)) return take(() => undefined);
+    if (!event.repeat && handleSandboxKey(services, key)) return handle(() => undefined);
     // While a lesson loads, the step still belongs to the previous lesson. Swallow digits, which would select a
     // replica.
-    if (isLessonLoading(services.store.getState())) return /^\d$/.test(key) ? take(() => undefined) : undefined;
+    if (isLessonLoading(services.store.getState())) return /^\d$/.test(key) ? handle(() => undefined) : undefined;
     if (selectLessonProgress(services.store.getState()) === undefined) return;
     if (key === "n" && whatIf !== undefined && whatIf.chosen.length > 1)
-      return take(() => services.store.getState().pressWhatIfKey("otherNumber"));
-    if (event.key === "Enter" && !focused?.closest(PRESSABLE_SELECTOR)) take(() => pressEnter(services));
-    else if (key === "b") take(() => goToPreviousLessonStep(services));
+      return handle(() => services.store.getState().pressWhatIfKey("otherNumber"));
+    if (event.key === "Enter" && !focused?.closest(PRESSABLE_SELECTOR)) handle(() => pressEnter(services));
+    else if (key === "b") handle(() => goToPreviousLessonStep(services));
     else if (/^\d$/.test(event.key)) {
       const guess = digitToGuess(services, Number(event.key));
       // Digits never select a replica here: the next Enter would open its menu, and another one kill it.
-      take(() => guess !== undefined && answerLessonQuestion(services, guess));
+      handle(() => guess !== undefined && answerLessonQuestion(services, guess));
     }
   };
   window.addEventListener("keydown", onKey, true);

@@ -47,9 +47,9 @@ export function getOpenSandbox(state: Pick<ViewState, "scenario">): LoadedScenar
 /** Names of the panels that the text of a lesson can mention. "shop" is a result's page. */
 const PANELS = [...PANEL_NAMES, "shop"] as const;
 
-/** The panel that `words` mention, as in "in the Write panel" or "under Write". */
-export function findMentionedPanel(words: string): PanelName | "shop" | undefined {
-  return PANELS.find((panel) => new RegExp(`\\b(under ${panel}|${panel} panel)\\b`, "i").test(words));
+/** The panel that `text` mentions, as in "in the Write panel" or "under Write". */
+export function findMentionedPanel(text: string): PanelName | "shop" | undefined {
+  return PANELS.find((panel) => new RegExp(`\\b(under ${panel}|${panel} panel)\\b`, "i").test(text));
 }
 
 /** How long the sandbox should take, in wall-clock time, to play out a question or an election. */
@@ -85,7 +85,7 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
     await session.pause();
     if (at !== undefined) await session.seek(at);
     await session.setPlaybackRate(speed);
-    const free = {
+    const sandbox = {
       ...scenario,
       at: at ?? scenario.at,
       speed,
@@ -93,7 +93,7 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
       lesson: undefined,
       suspendedLesson: { scenario, progress },
     };
-    store.getState().enterSandbox(free);
+    store.getState().enterSandbox(sandbox);
     // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
     const { inputs, at: now } = await session.inputs();
     const [first, ...more] = compileButtonPress(actions, inputs, now);
@@ -104,10 +104,10 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
   });
 }
 
-/** Returns the time of the question in scene `at`, and a suitable speed for watching its answer. */
-function getQuestionTiming({ plan, lesson }: LessonProgress, at: number) {
-  const { at: stop = seconds(0), answer } = plan[at] ?? {};
-  if (isNarratedDiagram(lesson.scenes[at]?.picture)) return { at: stop, speed: REAL_RATE };
+/** Returns the time of the question in scene `index`, and a suitable speed for watching its answer. */
+function getQuestionTiming({ plan, lesson }: LessonProgress, index: number) {
+  const { at: stop = seconds(0), answer } = plan[index] ?? {};
+  if (isNarratedDiagram(lesson.scenes[index]?.picture)) return { at: stop, speed: REAL_RATE };
   return { at: stop, speed: speedFor(toSeconds(answer?.reveal ?? stop) - toSeconds(stop)) };
 }
 
@@ -152,7 +152,7 @@ export async function tryLessonSuggestion(services: AppServices): Promise<void> 
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
   await startSandbox(services, { at: from, speed, about, actions: firstStep });
   const panel = findMentionedPanel(about);
-  if (panel === "shop") services.store.getState().openResult(undefined);
+  if (panel === "shop") store.getState().openResult(undefined);
   else if (panel !== undefined) store.getState().openPanel(panel);
   else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().openView("rules");
 }
@@ -208,26 +208,26 @@ async function toggleIsolation(services: AppServices): Promise<void> {
   const state = getLatestState(services);
   if (state.cuts.length > 0) return void (await dispatchCommand(services, { kind: "heal" }));
   const target = getFaultTarget(state);
-  const cut = target && buildIsolateCommand(target.id, state);
-  if (cut === undefined) return;
+  const isolate = target && buildIsolateCommand(target.id, state);
+  if (isolate === undefined) return;
   await speedUpForFailover(services);
-  await dispatchCommand(services, cut);
+  await dispatchCommand(services, isolate);
 }
 
-/** Changes the write quorum by `by`, and reports the new value or why it cannot change. */
-async function stepWriteQuorum(services: AppServices, by: number): Promise<void> {
-  let said = "";
+/** Changes the write quorum by `step`, and reports the new value or why it cannot change. */
+async function stepWriteQuorum(services: AppServices, step: number): Promise<void> {
+  let notice = "";
   services.store.getState().resetWhatIf();
   const problem = await queueConfigChange(services, ({ cluster }) => {
     const { writeQuorum, readQuorum, replicaCount } = cluster;
     const stays = `Writes still wait for ${replicasToAcknowledge(cluster)} of ${replicaCount} replicas`;
     if (!waitsForW(cluster)) return `${stays}. The number is fixed in this replication mode.`;
-    const next = writeQuorum + by;
-    if (next < 1 || next > replicaCount) return `${stays}. That is the ${by < 0 ? "minimum" : "maximum"}.`;
-    said = `Writes now wait for ${next} of ${replicaCount} replicas instead of ${writeQuorum}.`;
+    const next = writeQuorum + step;
+    if (next < 1 || next > replicaCount) return `${stays}. That is the ${step < 0 ? "minimum" : "maximum"}.`;
+    notice = `Writes now wait for ${next} of ${replicaCount} replicas instead of ${writeQuorum}.`;
     return { kind: "setQuorum", writeQuorum: next, readQuorum };
   });
-  services.store.getState().notify(problem ?? said);
+  services.store.getState().notify(problem ?? notice);
 }
 
 /** True if no more writes will occur: the write rate is zero and the script has none left. */

@@ -45,9 +45,9 @@ function getStepViewKey(state: ViewState): string | undefined {
 
 /** The diagram that stays open in a sandbox that was opened from its scene. */
 function selectKeptDiagram(state: ViewState): DiagramName | undefined {
-  const left = isExploringLesson(state) ? state.scenario?.suspendedLesson?.progress : undefined;
-  const picture = left?.lesson.scenes[left.sceneIndex]?.picture;
-  return isDiagramName(picture) && VIEWS[picture].staysInSandbox ? picture : undefined;
+  const suspended = isExploringLesson(state) ? state.scenario?.suspendedLesson?.progress : undefined;
+  const view = suspended?.lesson.scenes[suspended.sceneIndex]?.picture;
+  return isDiagramName(view) && VIEWS[view].staysInSandbox ? view : undefined;
 }
 
 function useSceneView(): void {
@@ -60,11 +60,11 @@ function useSceneView(): void {
   const count = useView(countVisibleSearches);
   useEffect(() => {
     // `openView` would judge the view by the former run, until the lesson's first frame arrives.
-    const show = (view: MainViewName): void => store.getState().replaceViews([view]);
-    if (isMap) show("map");
-    else if (isPlayed) show(diagram ?? "stage");
-    else if (keptDiagram !== undefined) show(keptDiagram);
-    else if (isDiagramName(store.getState().view)) show("stage");
+    const showView = (view: MainViewName): void => store.getState().replaceViews([view]);
+    if (isMap) showView("map");
+    else if (isPlayed) showView(diagram ?? "stage");
+    else if (keptDiagram !== undefined) showView(keptDiagram);
+    else if (isDiagramName(store.getState().view)) showView("stage");
   }, [store, isMap, isPlayed, diagram, keptDiagram]);
   useEffect(() => {
     // The sandbox shows the same pair, but not its results while they would give away an answer.
@@ -92,9 +92,12 @@ export function useLessonLayout(): void {
     store.getState().clearLayoutForLesson();
     return () => {
       // Compare, the drill, or a diagram with its own story replaces the lesson and must stay open.
-      const now = store.getState();
-      const staysOpen = isPageView(now.view) || (!hadLesson.current && hasDiagramStory(now));
-      now.restoreLayoutAfterLesson({ showsProtocolMarks, panelMode, isTimelineOpen }, staysOpen ? undefined : views);
+      const current = store.getState();
+      const staysOpen = isPageView(current.view) || (!hadLesson.current && hasDiagramStory(current));
+      current.restoreLayoutAfterLesson(
+        { showsProtocolMarks, panelMode, isTimelineOpen },
+        staysOpen ? undefined : views,
+      );
     };
   }, [store]);
   // A puzzle stays mounted when its presentation starts.

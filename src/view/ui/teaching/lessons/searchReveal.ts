@@ -35,14 +35,19 @@ function isSearchMeasure(measure: Measure): measure is Extract<Measure, { client
 
 /** Returns the measure that the current step is about, and the time range in which its search occurs. */
 function findSearchWindow({ lesson: { scenes }, plan, sceneIndex, step }: LessonProgress) {
-  const [own, before] = [plan[sceneIndex], plan[sceneIndex - 1]];
-  if (step === "answered") return { measure: scenes[sceneIndex]?.ask?.measure, from: own?.at, to: own?.answer?.reveal };
+  const [current, before] = [plan[sceneIndex], plan[sceneIndex - 1]];
+  if (step === "answered")
+    return { measure: scenes[sceneIndex]?.ask?.measure, from: current?.at, to: current?.answer?.reveal };
   if (step !== "said") return undefined;
   const provided = scenes[sceneIndex]?.provided?.find(({ measure }) => isSearchMeasure(measure))?.measure;
-  const asked = scenes.findLast((scene, place) => place < sceneIndex && scene.ask !== undefined)?.ask?.measure;
+  const askedMeasure = scenes.findLast((scene, index) => index < sceneIndex && scene.ask !== undefined)?.ask?.measure;
   // In a side run, the search is issued together with the change, one microsecond before the first scene.
   const since = before?.answer?.reveal ?? (before?.at && before.at - 1);
-  return { measure: provided ?? asked, from: typeof provided?.from === "number" ? provided.from : since, to: own?.at };
+  return {
+    measure: provided ?? askedMeasure,
+    from: typeof provided?.from === "number" ? provided.from : since,
+    to: current?.at,
+  };
 }
 
 /** The note for a product that a client wrote but cannot find, if nobody has changed it since. */
@@ -53,9 +58,9 @@ function findExpectedProduct({ scenario }: Pick<ViewState, "scenario">, clientId
   const writes = (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "write" && command.draft.id === id && at <= until ? [command] : [],
   );
-  const [own, last] = [writes.findLast(({ client }) => client === clientId)?.draft, writes.at(-1)?.draft];
-  if (own?.kind !== "put" || last?.kind !== "put") return undefined;
-  const { payload } = own;
+  const [ownWrite, last] = [writes.findLast(({ client }) => client === clientId)?.draft, writes.at(-1)?.draft];
+  if (ownWrite?.kind !== "put" || last?.kind !== "put") return undefined;
+  const { payload } = ownWrite;
   return { id, payload, note: last.payload.name === payload.name ? NOT_FOUND_NOTE : `now “${last.payload.name}”` };
 }
 
@@ -67,24 +72,24 @@ export function findStepSearch(
   const { measure, from, to } = findSearchWindow(progress) ?? {};
   if (measure === undefined || from === undefined || to === undefined || !isSearchMeasure(measure)) return undefined;
   const clientId = measure.client;
-  const found = listClientSearches(state, clientId).find(({ at }) => at >= from && at <= to)?.command;
+  const search = listClientSearches(state, clientId).find(({ at }) => at >= from && at <= to)?.command;
   const sought = measure.of === "place" ? findExpectedProduct(state, clientId, measure.id, to) : undefined;
-  return found && { clientId, query: searchCommandToQuery(found), k: found.k, sought };
+  return search && { clientId, query: searchCommandToQuery(search), k: search.k, sought };
 }
 
 /** Marks the wrong results shortly after they appear, unless the lecturer controls the marks. */
-function useDelayedMarks(place: string | undefined): void {
+function useDelayedMarks(stepKey: string | undefined): void {
   const { store } = useServices();
   const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   const isMarked = useView(hasLecturerMarkedResults);
   useEffect(() => {
-    if (place === undefined || isAwaited) return undefined;
+    if (stepKey === undefined || isAwaited) return undefined;
     const timer = setTimeout(
       () => store.getState().markLessonSearch(isMarked === false),
       isMarked === undefined ? MARK_DELAY_MS : 0,
     );
     return () => clearTimeout(timer);
-  }, [store, place, isAwaited, isMarked]);
+  }, [store, stepKey, isAwaited, isMarked]);
 }
 
 /** Opens the search panel with the answer, until the next step. Returns true while it is open. */
@@ -93,7 +98,7 @@ export function useSearchReveal(): boolean {
   const [isLarge, isCramped] = [useMediaQuery(LARGE_VIEWPORT), useMediaQuery(CRAMPED_VIEWPORT)];
   // A presentation has no text column, so the panel fits in a smaller viewport.
   const hasRoom = useView(({ isPresenting }) => isLarge && (isPresenting || !isCramped)) && !isEmbedded();
-  const place = useView((state) => {
+  const stepKey = useView((state) => {
     const progress = selectLessonProgress(state);
     // The map already shows the products, and a what-if message diagram needs the space.
     if (isSceneOnMap(state) || selectPreviewSpan(state) !== undefined) return undefined;
@@ -105,12 +110,12 @@ export function useSearchReveal(): boolean {
   useEffect(() => {
     const { searchK, panel } = store.getState();
     const progress = selectLessonProgress(store.getState());
-    const found = progress && findStepSearch(store.getState(), progress);
-    if (place === undefined || found === undefined) return undefined;
-    store.getState().revealLessonSearch(found);
+    const search = progress && findStepSearch(store.getState(), progress);
+    if (stepKey === undefined || search === undefined) return undefined;
+    store.getState().revealLessonSearch(search);
     return () => store.getState().endLessonSearch({ panel, searchK });
-  }, [store, place]);
-  useWaitForView(place);
-  useDelayedMarks(place);
-  return place !== undefined;
+  }, [store, stepKey]);
+  useWaitForView(stepKey);
+  useDelayedMarks(stepKey);
+  return stepKey !== undefined;
 }

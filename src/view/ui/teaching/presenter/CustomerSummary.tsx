@@ -30,10 +30,14 @@ interface PhonesProps {
 function Phones({ states, most, shape }: PhonesProps) {
   const rows = Math.ceil(Math.sqrt(most / shape));
   const row = Math.ceil(most / rows);
-  const places = states.map((state, at) => ({ state, x: at % row, y: PHONE_CELL_ASPECT * Math.floor(at / row) }));
+  const cells = states.map((state, index) => ({
+    state,
+    x: index % row,
+    y: PHONE_CELL_ASPECT * Math.floor(index / row),
+  }));
   return (
     <svg viewBox={`-0.05 -0.05 ${row} ${PHONE_CELL_ASPECT * rows}`} preserveAspectRatio="xMinYMid" aria-hidden="true">
-      {places.map(({ state, x, y }) => (
+      {cells.map(({ state, x, y }) => (
         <rect key={`${x} ${y}`} x={x} y={y} width={0.66} height={1.04} rx={0.14} data-state={state} />
       ))}
     </svg>
@@ -42,7 +46,7 @@ function Phones({ states, most, shape }: PhonesProps) {
 
 function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }) {
   if (shops.length === 0 || shops.length > MAX_CLIENTS_SHOWN) return null;
-  const most = Math.max(...shops.map(({ phones }) => phones));
+  const maxPhones = Math.max(...shops.map(({ phones }) => phones));
   return (
     <ul className="class-session-crowd-picture">
       {shops.map(({ name, phones, sees, price }) => (
@@ -54,7 +58,7 @@ function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }
             </strong>
             <span className="only-read">{`, ${plural(phones, "phone")}${sees === "old" ? " with a stale price" : ""}`}</span>
           </p>
-          <Phones states={Array.from({ length: phones }, () => sees)} most={most} shape={4} />
+          <Phones states={Array.from({ length: phones }, () => sees)} most={maxPhones} shape={4} />
         </li>
       ))}
     </ul>
@@ -63,8 +67,8 @@ function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }
 
 /** Draws one phone per order, sorted by outcome so that no student can be identified. */
 function Orders({ given, saved, lost, atRisk = 0 }: NonNullable<ClassCustomers["orders"]>) {
-  const states = Array.from({ length: given }, (_, at) =>
-    at < lost ? "lost" : at < lost + atRisk ? "atRisk" : at < lost + atRisk + saved ? "saved" : "open",
+  const states = Array.from({ length: given }, (_, index) =>
+    index < lost ? "lost" : index < lost + atRisk ? "atRisk" : index < lost + atRisk + saved ? "saved" : "open",
   );
   return (
     <div className="class-session-crowd-picture" data-orders="">

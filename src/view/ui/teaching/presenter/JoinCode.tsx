@@ -33,7 +33,7 @@ function Squares({ here, answered }: ClassSessionView) {
   const path = (from: number, to: number) =>
     Array.from(
       { length: to - from },
-      (_, at) => `M${(from + at) % row} ${Math.floor((from + at) / row)}h.66v.66h-.66z`,
+      (_, index) => `M${(from + index) % row} ${Math.floor((from + index) / row)}h.66v.66h-.66z`,
     );
   return (
     <svg
@@ -80,8 +80,8 @@ export function JoinScreen({ classSession }: { readonly classSession: ClassSessi
   const networks = useView(({ lecture }) => lecture?.classSession?.addresses.length ?? 0);
   const nextNetwork = (): void => {
     services.store.getState().showNextNetwork();
-    const [chosen] = services.store.getState().lecture?.classSession?.addresses ?? [];
-    if (chosen !== undefined) savePreferredAddress(chosen);
+    const [address] = services.store.getState().lecture?.classSession?.addresses ?? [];
+    if (address !== undefined) savePreferredAddress(address);
   };
   return (
     <section className="class-session-screen" aria-label="Join code">

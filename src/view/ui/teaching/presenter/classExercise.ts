@@ -43,13 +43,13 @@ function findExercise(
   progress: LessonProgress | undefined,
 ): ClassExercise | undefined {
   if (lecture === undefined || progress?.step !== "said") return undefined;
-  const [turn, from] = [getCurrentScene(progress)?.turn, progress.plan[progress.sceneIndex]?.at];
-  if (turn === undefined || from === undefined) return undefined;
+  const [exercise, from] = [getCurrentScene(progress)?.turn, progress.plan[progress.sceneIndex]?.at];
+  if (exercise === undefined || from === undefined) return undefined;
   const hash = createHash();
-  feedText(hash, JSON.stringify([lecture.id, scenario.name, progress.sceneIndex, from, turn]));
+  feedText(hash, JSON.stringify([lecture.id, scenario.name, progress.sceneIndex, from, exercise]));
   const id = hashText(hash);
-  const taken = lecture.exercises?.[id] ?? NO_RESPONSES;
-  return { ...taken, id, task: turn.task, progress, placed: scheduleExercise(scenario.inputs, turn, from) };
+  const responses = lecture.exercises?.[id] ?? NO_RESPONSES;
+  return { ...responses, id, task: exercise.task, progress, placed: scheduleExercise(scenario.inputs, exercise, from) };
 }
 
 /** Returns the current scene's exercise, if it has one. */
@@ -61,15 +61,15 @@ export function getProjectedExercise(state: ViewState): ClassExercise | undefine
 
 /** Returns the exercise on the phones. They keep it while the lecturer is in a sandbox or side run. */
 export function getPhoneExercise(state: ViewState): ClassExercise | undefined {
-  let turn = state.scenario && findExercise(state, state.scenario, selectLessonProgress(state));
+  let exercise = state.scenario && findExercise(state, state.scenario, selectLessonProgress(state));
   for (
     let suspendedLesson = state.scenario?.suspendedLesson;
     suspendedLesson !== undefined;
     suspendedLesson = suspendedLesson.scenario.suspendedLesson
   ) {
-    turn ??= findExercise(state, suspendedLesson.scenario, suspendedLesson.progress);
+    exercise ??= findExercise(state, suspendedLesson.scenario, suspendedLesson.progress);
   }
-  return turn;
+  return exercise;
 }
 
 /** The cache key for a submission's outcome. All submissions without an action share one key. */
@@ -89,8 +89,8 @@ export function getShownSubmissions(exercise: ClassExercise): readonly ExerciseP
 
 /** Returns the submissions and samples that have not been simulated yet, each with its key. */
 export function listPendingSubmissions(exercise: ClassExercise): readonly (readonly [string, ExercisePress])[] {
-  const all = [...Object.values(exercise.presses), ...getSampleSubmissions(exercise)];
-  const distinct = new Map(all.map((press) => [getSubmissionKey(press), press]));
+  const submissions = [...Object.values(exercise.presses), ...getSampleSubmissions(exercise)];
+  const distinct = new Map(submissions.map((press) => [getSubmissionKey(press), press]));
   return [...distinct].filter(([key]) => !(key in exercise.outcomes));
 }
 
@@ -100,9 +100,9 @@ export function listPendingSubmissions(exercise: ClassExercise): readonly (reado
  */
 export function handleExerciseInput(store: ViewStore, effect: PresenterAction): boolean {
   // "Reveal" is not offered until the scene's view has rendered.
-  const turn = store.getState().isAwaitingView ? undefined : getProjectedExercise(store.getState());
-  if (turn === undefined || effect !== (turn.isRevealed ? "sceneBefore" : "nextScene")) return false;
-  store.getState().revealExercise(turn.id, !turn.isRevealed);
+  const exercise = store.getState().isAwaitingView ? undefined : getProjectedExercise(store.getState());
+  if (exercise === undefined || effect !== (exercise.isRevealed ? "sceneBefore" : "nextScene")) return false;
+  store.getState().revealExercise(exercise.id, !exercise.isRevealed);
   return true;
 }
 
@@ -112,11 +112,11 @@ export function handleExerciseInput(store: ViewStore, effect: PresenterAction): 
 export function reopenUpcomingExercise(store: ViewStore): void {
   const state = store.getState();
   const progress = selectLessonProgress(state);
-  const turn =
+  const exercise =
     progress?.step === "coming" && state.scenario
       ? findExercise(state, state.scenario, arriveAtStop(progress))
       : undefined;
-  if (turn?.isRevealed === true) state.revealExercise(turn.id, false);
+  if (exercise?.isRevealed === true) state.revealExercise(exercise.id, false);
 }
 
 /** Plays one submission on the stage, as a side run that returns to the chart. */

@@ -17,22 +17,22 @@ const links = new WeakMap<RunInputs, string>();
 
 /** Returns null if there is no exercise, or if the phones cannot simulate its run. */
 export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
-  const turn = getPhoneExercise(state);
+  const exercise = getPhoneExercise(state);
   const classSession = state.lecture?.classSession;
-  if (turn === undefined || classSession === undefined || classSession.whyVotesOnly !== undefined) return null;
-  const { id, task, progress, isRevealed } = turn;
-  const { inputs, from, pressSteps, steps } = turn.placed;
+  if (exercise === undefined || classSession === undefined || classSession.whyVotesOnly !== undefined) return null;
+  const { id, task, progress, isRevealed } = exercise;
+  const { inputs, from, pressSteps, steps } = exercise.placed;
   const link = links.get(inputs) ?? createPhoneRunLink(inputs);
   links.set(inputs, link);
   if (link.length > MAX_EXERCISE_LINK_LENGTH) return null;
-  const actions = turn.placed.actions.map((action) => ({ ...action, actions: [...action.actions] }));
-  const words = {
+  const actions = exercise.placed.actions.map((action) => ({ ...action, actions: [...action.actions] }));
+  const texts = {
     task,
     more: getSceneSentence(progress, progress.sceneIndex),
     actions,
-    measures: [...turn.placed.measures],
+    measures: [...exercise.placed.measures],
   };
-  return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...words };
+  return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...texts };
 }
 
 export function recordSubmissions(store: ViewStore, { turn: id, phones }: Roster): void {
@@ -48,23 +48,23 @@ export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "m
   /** A failure is reported once, and retried on the next submission or reveal. */
   let failedAt = "";
   const stateOf = ({ id, isRevealed, presses }: ClassExercise) => `${id} ${isRevealed} ${Object.keys(presses).length}`;
-  const look = async (): Promise<void> => {
-    const turn = isBusy ? undefined : getPhoneExercise(store.getState());
-    if (turn === undefined || stateOf(turn) === failedAt) return;
-    const { id, placed } = turn;
-    const due = listPendingSubmissions(turn).slice(0, RUNS_PER_BATCH);
+  const computeDue = async (): Promise<void> => {
+    const exercise = isBusy ? undefined : getPhoneExercise(store.getState());
+    if (exercise === undefined || stateOf(exercise) === failedAt) return;
+    const { id, placed } = exercise;
+    const due = listPendingSubmissions(exercise).slice(0, RUNS_PER_BATCH);
     if (due.length === 0) return;
     isBusy = true;
-    const found = await notifyOnError(services, () => {
+    const outcomes = await notifyOnError(services, () => {
       const runs = due.map(([, press]) => inputsWithPress(placed, press));
       return services.measureExercises(runs, toMeasurementPlan(placed));
     });
     isBusy = false;
-    failedAt = found === undefined ? stateOf(turn) : "";
-    if (found === undefined) return;
-    const ends = Object.fromEntries(due.map(([key], at) => [key, found[at]?.readings.at(-1) ?? []]));
+    failedAt = outcomes === undefined ? stateOf(exercise) : "";
+    if (outcomes === undefined) return;
+    const ends = Object.fromEntries(due.map(([key], index) => [key, outcomes[index]?.readings.at(-1) ?? []]));
     store.getState().exerciseOutcomesComputed(id, ends);
   };
-  void look();
-  return store.subscribe(() => void look());
+  void computeDue();
+  return store.subscribe(() => void computeDue());
 }

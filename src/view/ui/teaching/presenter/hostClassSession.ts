@@ -18,8 +18,8 @@ const EXPIRED_URL_NOTICE =
 
 /** Includes the page's own URL, because a server behind a proxy does not know its public address. */
 function listJoinUrls(ofServer: readonly string[]): readonly string[] {
-  const own = isReachableByOthers(getPageUrl()) ? [new URL("v", getPageUrl()).href] : [];
-  return sortByPreference([...new Set([...own, ...ofServer])]);
+  const ownUrls = isReachableByOthers(getPageUrl()) ? [new URL("v", getPageUrl()).href] : [];
+  return sortByPreference([...new Set([...ownUrls, ...ofServer])]);
 }
 
 /** Returns a function that stops hosting. */
@@ -34,14 +34,14 @@ export function hostClassSession(services: AppServices): () => void {
     const { lecture } = store.getState();
     if (lecture === undefined) return;
     const key = keys.get(question ?? "");
-    const heard = Object.fromEntries(phones.map(({ tag, first, second }) => [tag, [first, second] as const]));
+    const votes = Object.fromEntries(phones.map(({ tag, first, second }) => [tag, [first, second] as const]));
     // After a reload, the first roster says whether new phones may join. From then on, this page decides.
-    const known = lecture.classSession ?? { isDoorOpen, showsCode: false, addresses };
-    const here = phones.filter(({ isHere }) => isHere);
-    const withCheck = (wanted: RunCheck) => here.filter(({ check }) => check === wanted).length;
+    const previous = lecture.classSession ?? { isDoorOpen, showsCode: false, addresses };
+    const present = phones.filter(({ isHere }) => isHere);
+    const withCheck = (result: RunCheck) => present.filter(({ check }) => check === result).length;
     const checks = { same: withCheck("same"), other: withCheck("other"), cannot: withCheck("cannot") };
-    const classSession: ClassSessionState = { ...known, connection: "open", here: here.length, checks };
-    store.getState().rosterArrived(classSession, key, heard);
+    const classSession: ClassSessionState = { ...previous, connection: "open", here: present.length, checks };
+    store.getState().rosterArrived(classSession, key, votes);
     run.takePhones(phones);
   };
   const onEvent = (event: LecturerEvent) => {
@@ -53,10 +53,10 @@ export function hostClassSession(services: AppServices): () => void {
     addresses = listJoinUrls(event.addresses);
     return store.getState().joinAddressesArrived(addresses);
   };
-  const onEnd = (why: ClassSessionState["connection"]): void => {
+  const onEnd = (reason: ClassSessionState["connection"]): void => {
     const { lecture, notify } = store.getState();
-    if (lecture?.classSession === undefined && why === "refused") notify(EXPIRED_URL_NOTICE);
-    store.getState().classConnectionEnded(why);
+    if (lecture?.classSession === undefined && reason === "refused") notify(EXPIRED_URL_NOTICE);
+    store.getState().classConnectionEnded(reason);
   };
   const connection: ClassServerConnection = new ClassServerConnection({ onEvent, onEnd });
 
@@ -74,11 +74,11 @@ export function hostClassSession(services: AppServices): () => void {
     connection.send({ kind: "door", isOpen: classSession.isDoorOpen });
   };
   const stop = store.subscribe(publish);
-  const stopTurns = computeExerciseOutcomes(services);
+  const stopExercises = computeExerciseOutcomes(services);
   publish();
   return () => {
     stop();
-    stopTurns();
+    stopExercises();
     run.close();
     connection.send({ kind: "asks", question: null });
     connection.send({ kind: "turn", turn: null });

@@ -51,13 +51,13 @@ function buildOptions(state: ViewState, progress: LessonProgress): LectureOption
   const votes = selectVotes(state);
   const { first, second } = tallyVotes(votes);
   return buildVoteOptions(question, state.replicas, getSceneAnswer(progress)).map(
-    ({ digit, say, curve, isRight }, at) => ({
+    ({ digit, say, curve, isRight }, index) => ({
       digit,
       say,
       curve,
-      first: first[at] ?? null,
-      second: second?.[at] ?? null,
-      typed: (votes.second ?? votes.first)[at] ?? null,
+      first: first[index] ?? null,
+      second: second?.[index] ?? null,
+      typed: (votes.second ?? votes.first)[index] ?? null,
       isRight: truth !== undefined && isRight(truth),
     }),
   );
@@ -70,7 +70,7 @@ const HOW_TO_COUNT = "Count hands: type a number, then press Enter for the next 
 const NEXT_LABELS: Readonly<Partial<Record<PresenterAction, string>>> = {
   reveal: "Reveal",
   nextScene: "Next",
-  nextChapter: "Next lesson",
+  nextLesson: "Next lesson",
   nextTurn: "Next event",
   backToLesson: "Back to the lesson",
   arrive: "Skip ahead",
@@ -103,13 +103,13 @@ const EMPTY_LESSON_FIELDS = {
 function buildRunView(state: ViewState) {
   const isTried = isExploringLesson(state);
   const { sentence, reason } = state.shownStory ?? selectShardedStory(state) ?? selectStory(state);
-  const words = isTried ? describeSandbox(state) : { title: sentence, more: reason };
+  const text = isTried ? describeSandbox(state) : { title: sentence, more: reason };
   // A notice about branches and undo is of no use to a class, and would hide the story's reason.
   const notice = state.notice?.offers === "undo" ? undefined : state.notice;
   return {
     ...EMPTY_LESSON_FIELDS,
-    title: words.title,
-    more: notice?.text ?? words.more,
+    title: text.title,
+    more: notice?.text ?? text.more,
     notes: isTried
       ? "Experiment with K, D, C, plus and minus. Press X or Next to return to the unchanged lesson."
       : "Next jumps to the next event. The projector window has the usual controls and shortcuts.",
@@ -135,21 +135,23 @@ function isCrowded(state: ViewState): boolean {
 /** Explains the most popular wrong answer in a step of its own. Without votes, only the lecturer sees the text. */
 function buildMistakeView(state: ViewState, { step }: LessonProgress) {
   const mistake = step === "answered" ? findCommonMistake(state) : undefined;
-  const none = { refutation: "", trial: "", note: "", upcoming: "" };
-  if (mistake === undefined) return none;
+  const blank = { refutation: "", trial: "", note: "", upcoming: "" };
+  if (mistake === undefined) return blank;
   const { say, hands, reason } = mistake;
-  const why = `${reason.fact} ${reason.cost}`.trim();
+  const explanation = `${reason.fact} ${reason.cost}`.trim();
   const trial = reason.trial === undefined ? "" : reason.trial.say || "try that answer";
-  if (hands === undefined) return { ...none, trial, note: `If students say ${say}: ${why}` };
-  const text = `${hands} said ${say}. ${why}`;
-  return getMistakeStep(state) === "shown" ? { ...none, trial, refutation: text } : { ...none, trial, upcoming: text };
+  if (hands === undefined) return { ...blank, trial, note: `If students say ${say}: ${explanation}` };
+  const text = `${hands} said ${say}. ${explanation}`;
+  return getMistakeStep(state) === "shown"
+    ? { ...blank, trial, refutation: text }
+    : { ...blank, trial, upcoming: text };
 }
 
 function buildLessonView(state: ViewState, progress: LessonProgress) {
   const { lesson, sceneIndex, step } = progress;
   const [question, truth, votes] = [getSceneQuestion(progress), getSceneAnswer(progress), selectVotes(state)];
   const options = buildOptions(state, progress);
-  const words = describeLessonStep(progress);
+  const text = describeLessonStep(progress);
   const hasPhones = (state.lecture?.classSession?.here ?? 0) > 0;
   const hands =
     step === "asking" ? describeHandCount(votes, hasPhones) : step === "answered" ? summarizeVotes(votes, options) : "";
@@ -162,9 +164,9 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
     notes.push(explainTemptingAnswer(question), hands === "" && !hasPhones ? HOW_TO_COUNT : "");
   return {
     ...mistake,
-    premise: sentence === words.title ? "" : sentence,
-    title: words.title,
-    more: state.notice?.text ?? (status || (step === "asking" ? invitation : words.more)),
+    premise: sentence === text.title ? "" : sentence,
+    title: text.title,
+    more: state.notice?.text ?? (status || (step === "asking" ? invitation : text.more)),
     place: step === "over" ? "The end" : `Scene ${sceneIndex + 1} of ${lesson.scenes.length}`,
     options,
     advice: step === "asking" ? adviseLecturer(state, progress) : "",
@@ -182,8 +184,8 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
 
 /** Gives the lecturer the current what-if question and its shortcuts. */
 function describeWhatIfKeys({ question, chosen, marked }: WhatIfState): string {
-  const other = question.numbers.length > 1 ? " Press N to select the other number." : "";
-  return `${formatWhatIfQuestion(question, chosen)} Press < or > to change “${question.numbers[marked]?.label}”.${other}`;
+  const keyHint = question.numbers.length > 1 ? " Press N to select the other number." : "";
+  return `${formatWhatIfQuestion(question, chosen)} Press < or > to change “${question.numbers[marked]?.label}”.${keyHint}`;
 }
 
 /** Returns undefined if no lecture has been started. */
@@ -191,19 +193,20 @@ export function buildLectureView(state: ViewState): LectureView | undefined {
   const { lecture } = state;
   if (lecture === undefined) return undefined;
   const lessonProgress = state.lessonProgress && getNarratedProgress(state.lessonProgress, state.isAwaitingView);
-  const told = { ...state, lessonProgress, lecture: { ...lecture, isBlack: false, classSession: undefined } };
-  const progress = isLessonLoading(state) ? undefined : selectLessonProgress(told);
+  const lessonState = { ...state, lessonProgress, lecture: { ...lecture, isBlack: false, classSession: undefined } };
+  const progress = isLessonLoading(state) ? undefined : selectLessonProgress(lessonState);
   const votes = selectVotes(state);
-  const free = isLessonLoading(state) ? buildLoadingView : buildRunView;
-  const effect = resolvePresenterAction(told, "next");
-  const returns = progress !== undefined && getLessonToReturnTo(told) !== undefined && getMistakeStep(told) !== "next";
-  const next = NEXT_LABELS[returns ? "backToLesson" : effect] ?? "";
-  const view = progress === undefined ? free(state) : buildLessonView(state, progress);
-  const moved = selectActiveWhatIf(state);
+  const buildView = isLessonLoading(state) ? buildLoadingView : buildRunView;
+  const effect = resolvePresenterAction(lessonState, "next");
+  const canReturn =
+    progress !== undefined && getLessonToReturnTo(lessonState) !== undefined && getMistakeStep(lessonState) !== "next";
+  const next = NEXT_LABELS[canReturn ? "backToLesson" : effect] ?? "";
+  const view = progress === undefined ? buildView(state) : buildLessonView(state, progress);
+  const whatIf = selectActiveWhatIf(state);
   return withExerciseText(state, {
     ...view,
     actions: [],
-    ...(moved && { ...describeWhatIfResult(moved), options: [], refutation: "", trial: "" }),
+    ...(whatIf && { ...describeWhatIfResult(whatIf), options: [], refutation: "", trial: "" }),
     numbers: state.whatIf === undefined ? "" : describeWhatIfKeys(state.whatIf),
     room: buildClassSessionView(state, votes, isVoting(state) ? 0 : view.options.length),
     lesson: progress === undefined ? "" : (state.scenario?.name ?? ""),

@@ -24,9 +24,9 @@ let leavesForWindow = false;
 
 /** The id of this tab's lecture. It survives a reload, so that the lecturer's window stays connected. */
 async function claimLecture(): Promise<LectureId> {
-  const asked = getRequestedLectureId();
+  const requestedId = getRequestedLectureId();
   const storage = {
-    getItem: () => asked ?? sessionStorage.getItem(STORAGE_KEY),
+    getItem: () => requestedId ?? sessionStorage.getItem(STORAGE_KEY),
     setItem: (_: string, id: string) => sessionStorage.setItem(STORAGE_KEY, id),
   };
   const id = await claimTabId({ storage, locks: globalThis.navigator?.locks, freshId: createRandomId }, true);
@@ -52,30 +52,37 @@ async function reopenLesson(services: AppServices, { place }: SavedLecture): Pro
 }
 
 async function begin(services: AppServices): Promise<void> {
-  const left = loadInterruptedLecture();
+  const interrupted = loadInterruptedLecture();
   const lecture = await claimLecture();
-  if (left !== undefined) followLecture(services, getSavedLectureName(left));
-  const timedLesson = left && (await reopenLesson(services, left));
-  const clocks = { began: left?.began ?? Date.now(), timedLesson, timetableStart: left?.course ?? undefined };
-  const counts = { votes: left ? restoreVotes(left) : {}, exercises: left && restoreExercises(left) };
+  if (interrupted !== undefined) followLecture(services, getSavedLectureName(interrupted));
+  const timedLesson = interrupted && (await reopenLesson(services, interrupted));
+  const clocks = {
+    began: interrupted?.began ?? Date.now(),
+    timedLesson,
+    timetableStart: interrupted?.course ?? undefined,
+  };
+  const counts = {
+    votes: interrupted ? restoreVotes(interrupted) : {},
+    exercises: interrupted && restoreExercises(interrupted),
+  };
   services.store.getState().lectureBegan({ id: lecture, isBlack: false, ...counts, ...clocks });
   // A notice about the run does not fit the lecture, but one about a missing lesson must stay.
-  if (left === undefined && services.store.getState().scenario !== undefined)
+  if (interrupted === undefined && services.store.getState().scenario !== undefined)
     services.store.getState().clearTemporaryNotice();
 }
 
 /** Lectures that have started, by the store of their page. */
-const begun = new WeakMap<AppServices["store"], Promise<void>>();
+const startedLectures = new WeakMap<AppServices["store"], Promise<void>>();
 
 /** Starts a lecture, or continues an interrupted one. */
 export async function startPresenting(services: AppServices): Promise<void> {
   enterFullscreen();
   const { store } = services;
-  const beginning = begun.get(store) ?? begin(services);
-  begun.set(store, beginning);
+  const started = startedLectures.get(store) ?? begin(services);
+  startedLectures.set(store, started);
   // After a failure, the next call tries again.
-  beginning.catch(() => begun.delete(store));
-  await beginning;
+  started.catch(() => startedLectures.delete(store));
+  await started;
 }
 
 /** Opens the presentation and continues the lecture that was interrupted in this tab. */

@@ -116,7 +116,7 @@ const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) 
   reveal,
   nextScene: stepForward,
   sceneBefore: stepBack,
-  nextChapter: openFollowingLesson,
+  nextLesson: openFollowingLesson,
   backToLesson: (services) => void leaveSandbox(services),
   nextTurn: (services) => seekToKeyEvent(services, "turnAfter"),
   turnBefore: (services) => seekToKeyEvent(services, "turnBefore"),
@@ -134,8 +134,8 @@ const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) 
 };
 
 /** Handles one press of a presentation remote, key or button. */
-export function handlePresenterInput(services: AppServices, pressed: PresenterButton): void {
-  const effect = resolvePresenterAction(services.store.getState(), pressed);
+export function handlePresenterInput(services: AppServices, button: PresenterButton): void {
+  const effect = resolvePresenterAction(services.store.getState(), button);
   if (!handleExerciseInput(services.store, effect)) EFFECT_HANDLERS[effect](services);
 }
 

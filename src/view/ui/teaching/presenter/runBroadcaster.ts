@@ -25,7 +25,7 @@ export class RunBroadcaster {
   readonly #services: AppServices;
   readonly #send: (message: LecturerRequest) => void;
   /** The products that phones want to order, by the number of the phone. */
-  readonly #waiting = new Map<number, number>();
+  readonly #pendingOrders = new Map<number, number>();
   /** The numbers of the phones that can show a shop now; undefined before the first roster. */
   #numbers: readonly number[] | undefined;
   #link: { readonly digest: string; readonly link: string } | undefined;
@@ -42,13 +42,13 @@ export class RunBroadcaster {
   /** Broadcasting starts with the first roster, so nothing happens without a class session. */
   takePhones(phones: readonly RosterPhone[]): void {
     const isFirst = this.#numbers === undefined;
-    const able = phones.filter(({ isConnected, check }) => isConnected && (check === null || check === "same"));
-    this.#numbers = able.map(({ number }) => number);
+    const capable = phones.filter(({ isConnected, check }) => isConnected && (check === null || check === "same"));
+    this.#numbers = capable.map(({ number }) => number);
     if (isFirst) void this.#runLoop();
   }
 
   takeOrders(orders: readonly { readonly number: number; readonly product: number }[]): void {
-    for (const { number, product } of orders) this.#waiting.set(number, product);
+    for (const { number, product } of orders) this.#pendingOrders.set(number, product);
   }
 
   close(): void {
@@ -83,23 +83,23 @@ export class RunBroadcaster {
     if (JSON.stringify(facts) === this.#lastStateKey) return;
     this.#lastStateKey = JSON.stringify(facts);
     const progress = await session.ask("progress");
-    const why = whyPhonesCannotFollow(progress.inputs.config, progress.events);
-    if (why !== undefined) return this.#fallBackToVoting(why);
+    const reason = whyPhonesCannotFollow(progress.inputs.config, progress.events);
+    if (reason !== undefined) return this.#fallBackToVoting(reason);
     const link = this.#linkTo(progress.inputs);
     if (link.length > MAX_FOLLOWED_LINK_LENGTH) return this.#fallBackToVoting("this run’s link is too long");
     store.getState().phonesFollowRun();
     const shop = getPhoneShop(store.getState());
     this.#sendIfOpen({ kind: "run", run: { link, mark: toCommitMark(progress, playing) } });
-    const open = shop && { search: shop.search, takesOrders: shop.takesOrders, isTold: markedShopId === shop.key };
-    this.#sendIfOpen({ kind: "shop", shop: open ?? null });
+    const offer = shop && { search: shop.search, takesOrders: shop.takesOrders, isTold: markedShopId === shop.key };
+    this.#sendIfOpen({ kind: "shop", shop: offer ?? null });
     const customers = shop && (await this.#computeCustomers(shop, frame, progress));
     store.getState().customersComputed(customers);
   }
 
   async #submitOrders(frame: Frame): Promise<void> {
-    if (getPhoneShop(this.#services.store.getState())?.takesOrders !== true) this.#waiting.clear();
-    if (this.#waiting.size === 0 || Date.now() - this.#orderedAt < ORDER_BATCH_INTERVAL_MS) return;
-    await submitPhoneOrders(this.#services, this.#waiting, frame);
+    if (getPhoneShop(this.#services.store.getState())?.takesOrders !== true) this.#pendingOrders.clear();
+    if (this.#pendingOrders.size === 0 || Date.now() - this.#orderedAt < ORDER_BATCH_INTERVAL_MS) return;
+    await submitPhoneOrders(this.#services, this.#pendingOrders, frame);
     this.#orderedAt = Date.now();
   }
 

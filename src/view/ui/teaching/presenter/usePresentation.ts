@@ -79,7 +79,7 @@ function hasPageShortcuts(state: ViewState): boolean {
 
 function onOtherKey(services: AppServices, key: string): boolean {
   const { id: lecture, isBlack = false, classSession } = services.store.getState().lecture ?? {};
-  const kept = ALLOWED_ACTIONS.find((action) => action.key === key);
+  const allowed = ALLOWED_ACTIONS.find((action) => action.key === key);
   // Panels are invisible behind a black screen, so there Escape ends the presentation instead of closing one.
   if (key === "Escape" && !isBlack && classSession?.showsCode === true) handlePresenterInput(services, "code");
   else if (key === "Escape" && isBlack) services.store.getState().stopPresenting();
@@ -90,7 +90,7 @@ function onOtherKey(services: AppServices, key: string): boolean {
   else if (classSession?.showsCode === true) return key.length === 1;
   else if (key === "v") toggleSecondVote(services);
   else if (handleSandboxKey(services, key)) return true;
-  else if (kept !== undefined) void performAction(kept, services);
+  else if (allowed !== undefined) void performAction(allowed, services);
   // All other keys are ignored, because they would open controls that the class should not see.
   return key.length === 1 || key === "Escape";
 }
@@ -100,7 +100,7 @@ function useKeys(): void {
   useEffect(() => {
     const stopKeys = installPresenterKeys({
       isBlack: () => services.store.getState().lecture?.isBlack === true,
-      onPress: (pressed) => handlePresenterInput(services, pressed),
+      onPress: (button) => handlePresenterInput(services, button),
       hasSingleKeys: () => services.store.getState().hasSingleKeyShortcuts,
       isRemoteOnly: () => hasPageShortcuts(services.store.getState()),
       onKey: (key) => onOtherKey(services, key),
@@ -120,24 +120,24 @@ function useLecturerChannel(lecture: LectureView | undefined): void {
   const services = useServices();
   const id = useView(({ lecture }) => lecture?.id);
   const line = useRef<WindowChannel<ProjectorMessage>>(undefined);
-  const show = useEffectEvent(() => lecture && line.current?.say({ kind: "shows", lecture }));
+  const sendLecture = useEffectEvent(() => lecture && line.current?.say({ kind: "shows", lecture }));
   const hear = useEffectEvent((request: LecturerWindowMessage) =>
-    request.kind === "hello" ? show() : handleLecturerRequest(services, request, lecture?.question ?? ""),
+    request.kind === "hello" ? sendLecture() : handleLecturerRequest(services, request, lecture?.question ?? ""),
   );
   useEffect(() => {
-    if (lecture !== undefined) show();
+    if (lecture !== undefined) sendLecture();
   }, [lecture]);
   useEffect(() => {
     if (id === undefined) return undefined;
-    const opened = connectToLecturerWindow(id, hear);
-    const leave = () => opened.say({ kind: "closed" });
-    line.current = opened;
-    show();
+    const channel = connectToLecturerWindow(id, hear);
+    const leave = () => channel.say({ kind: "closed" });
+    line.current = channel;
+    sendLecture();
     window.addEventListener("pagehide", leave);
     return () => {
       window.removeEventListener("pagehide", leave);
       leave();
-      opened.close();
+      channel.close();
       line.current = undefined;
     };
   }, [id]);
@@ -151,8 +151,8 @@ function useLectureAutosave(): void {
     if (id === undefined) return undefined;
     setHistoryLectureId(id);
     autosaveLecture(store.getState());
-    const stop = store.subscribe((now, before) => {
-      if (now.lecture !== before.lecture || now.lessonProgress !== before.lessonProgress) autosaveLecture(now);
+    const stop = store.subscribe((next, before) => {
+      if (next.lecture !== before.lecture || next.lessonProgress !== before.lessonProgress) autosaveLecture(next);
     });
     return () => {
       stop();

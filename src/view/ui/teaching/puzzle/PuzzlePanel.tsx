@@ -51,14 +51,14 @@ interface AttemptProps {
 
 /** The time until the goal is judged, as a bar that runs out. */
 function TimeLeft({ scenario: { puzzle } }: AttemptProps) {
-  const whole = puzzle.until - puzzle.from;
-  const left = useView(({ virtualNow }) => Math.min(whole, Math.max(0, puzzle.until - virtualNow)));
+  const duration = puzzle.until - puzzle.from;
+  const timeLeft = useView(({ virtualNow }) => Math.min(duration, Math.max(0, puzzle.until - virtualNow)));
   return (
     <p className="row quiet digits unbroken">
       <span className="puzzle-time grow" aria-hidden="true">
-        <span className="puzzle-meter" style={{ scale: `${left / whole} 1` }} />
+        <span className="puzzle-meter" style={{ scale: `${timeLeft / duration} 1` }} />
       </span>
-      {Math.ceil(toSeconds(micros(left)))} s left
+      {Math.ceil(toSeconds(micros(timeLeft)))} s left
     </p>
   );
 }
@@ -88,18 +88,18 @@ function PuzzleHeader({ scenario, place, stage }: AttemptProps) {
 
 /** The task, or at the end the outcome with its reason. Screen readers announce each change. */
 function TaskOrOutcome({ scenario: { puzzle }, tried, stage }: AttemptProps) {
-  const ending = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, tried, state) : ""));
+  const failureText = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, tried, state) : ""));
   const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${formatMoveCount(puzzle.friend)}.`;
-  const [title, more] =
+  const [title, detail] =
     stage === "solved"
       ? [`Solved in ${formatMoveCount(tried.moves.length)}.`, puzzle.why + friend]
       : stage === "missed"
-        ? ["Not yet.", ending]
+        ? ["Not yet.", failureText]
         : [puzzle.task, puzzle.situation + friend];
   return (
     <div className="rows" role="status">
       <h2 className="lesson-title bold balanced">{title}</h2>
-      <p className="puzzle-more quiet">{more}</p>
+      <p className="puzzle-more quiet">{detail}</p>
       {stage === "missed" && tried.outcome ? (
         <p className="only-read">{describeMissedGoals(puzzle, tried.outcome)}</p>
       ) : null}
@@ -110,12 +110,12 @@ function TaskOrOutcome({ scenario: { puzzle }, tried, stage }: AttemptProps) {
 /** The last move, the moves that are left, and whether the run continues, for screen readers. */
 function MoveAnnouncement({ scenario: { puzzle }, tried: { moves }, stage }: AttemptProps) {
   const { store } = useServices();
-  const [last, left] = [moves.at(-1), puzzle.moves - moves.length];
-  const made = last === undefined ? "" : `${describePuzzleMove(last, puzzle, store.getState())}. `;
-  const waiting = `${made}You have ${formatMoveCount(Math.max(0, left))} left. The run is paused.`;
+  const [last, movesLeft] = [moves.at(-1), puzzle.moves - moves.length];
+  const lastMove = last === undefined ? "" : `${describePuzzleMove(last, puzzle, store.getState())}. `;
+  const prompt = `${lastMove}You have ${formatMoveCount(Math.max(0, movesLeft))} left. The run is paused.`;
   return (
     <p className="only-read" role="status">
-      {stage === "waiting" ? waiting : stage === "running" ? "The run continues." : ""}
+      {stage === "waiting" ? prompt : stage === "running" ? "The run continues." : ""}
     </p>
   );
 }
@@ -142,26 +142,26 @@ interface PuzzleControlsProps extends AttemptProps {
   readonly onHint: () => void;
 }
 
-function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
+function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
   const services = useServices();
-  const { scenario, place, tried, stage } = played;
+  const { scenario, place, tried, stage } = props;
   const { openDialog, openPanel, openView } = services.store.getState();
   const isCluster = useView(({ sharded }) => sharded === undefined);
-  const [say, go] = getPrimaryAction(services, played);
+  const [label, perform] = getPrimaryAction(services, props);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
-  const goOn = () => {
+  const advance = () => {
     // On a phone, the side panel hides the goal.
     if (isPhone) services.store.getState().closePanel();
-    void notifyOnError(services, go);
+    void notifyOnError(services, perform);
   };
-  usePuzzleKeys(goOn);
+  usePuzzleKeys(advance);
   // The embedded app has no panels.
   const canMove = stage === "waiting" && !isEmbedded();
   const isOverload = isOverloadPuzzle(scenario.puzzle);
   const showsLoad = useView(({ view }) => view === "load");
   const allHints = scenario.puzzle.hints.length;
   const hasOtherHint = allHints > Math.min(hints, 1);
-  const ways: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
+  const options: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
     [hints === 0 ? "Hint" : `Hint ${(hints % allHints) + 1}`, hasOtherHint && stage !== "solved", onHint],
     ["Show queues", isOverload && !showsLoad, () => openView("load")],
     ["Partition…", canMove && !isOverload, () => openDialog({ kind: "partition" })],
@@ -172,15 +172,15 @@ function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
   const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
   return (
     <div className="puzzle-act row wrap">
-      <Button className="large lesson-next" kind={isMain ? "main" : undefined} onClick={goOn}>
-        {say}{" "}
+      <Button className="large lesson-next" kind={isMain ? "main" : undefined} onClick={advance}>
+        {label}{" "}
         <span aria-hidden="true">
           <kbd>↵</kbd>
         </span>
       </Button>
-      {ways.map(([name, isOpen, press], at) =>
+      {options.map(([name, isOpen, press], index) =>
         isOpen ? (
-          <LinkButton key={at} isTarget onPress={press}>
+          <LinkButton key={index} isTarget onPress={press}>
             {name}
           </LinkButton>
         ) : null,
@@ -214,39 +214,39 @@ function FriendLink({ scenario, tried: { moves } }: AttemptProps) {
 function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
   const services = useServices();
   const { name, puzzle } = scenario;
-  const [tried, setTried] = useState<PuzzleAttempt>({ moves: [] });
+  const [attempt, setTried] = useState<PuzzleAttempt>({ moves: [] });
   const [hints, setHints] = useState(0);
-  const place = useMemo(() => (isBuiltInPuzzle(scenario) ? puzzleNames.indexOf(scenario.name) : -1), [scenario]);
-  const stage = useView((state) => getPuzzleStage(puzzle, tried, state));
+  const index = useMemo(() => (isBuiltInPuzzle(scenario) ? puzzleNames.indexOf(scenario.name) : -1), [scenario]);
+  const stage = useView((state) => getPuzzleStage(puzzle, attempt, state));
   const isPresenting = useView((state) => state.isPresenting);
-  const { length: moves } = tried.moves;
+  const { length: moves } = attempt.moves;
   const isOver = stage === "solved" || stage === "missed";
   useEffect(() => watchPuzzleAttempts(services, scenario, setTried), [services, scenario]);
   useEffect(() => {
-    if (stage === "solved" && place >= 0) saveSolvedPuzzle(name, moves);
-  }, [stage, place, name, moves]);
+    if (stage === "solved" && index >= 0) saveSolvedPuzzle(name, moves);
+  }, [stage, index, name, moves]);
   // Focus a new puzzle, except in an iframe, where that would steal the focus from the host page.
   useEffect(() => {
     if (!isEmbedded() && document.activeElement?.closest("[role=dialog]") === null) focusNarration();
   }, []);
-  const played = { scenario, place, tried, stage };
-  const told = (
+  const props = { scenario, place: index, tried: attempt, stage };
+  const narration = (
     <>
-      <TaskOrOutcome {...played} />
-      <GoalMetrics puzzle={puzzle} outcome={tried.outcome} />
-      {isOver ? null : <TimeLeft {...played} />}
-      <MoveList scenario={scenario} moves={tried.moves} isOver={isOver} />
+      <TaskOrOutcome {...props} />
+      <GoalMetrics puzzle={puzzle} outcome={attempt.outcome} />
+      {isOver ? null : <TimeLeft {...props} />}
+      <MoveList scenario={scenario} moves={attempt.moves} isOver={isOver} />
       {stage === "solved" ? null : (
         <Hint hint={hints === 0 ? undefined : puzzle.hints[(hints - 1) % puzzle.hints.length]} />
       )}
-      {stage === "solved" && !isPresenting ? <FriendLink {...played} /> : null}
-      <MoveAnnouncement {...played} />
+      {stage === "solved" && !isPresenting ? <FriendLink {...props} /> : null}
+      <MoveAnnouncement {...props} />
     </>
   );
   return (
-    <LessonPanel name="Puzzle" place={String(isOver)} head={<PuzzleHeader {...played} />} told={told}>
+    <LessonPanel name="Puzzle" place={String(isOver)} head={<PuzzleHeader {...props} />} told={narration}>
       {isOverloadPuzzle(puzzle) && !isOver && moves < puzzle.moves ? <CureButtons isCompact /> : null}
-      <PuzzleControls {...played} hints={hints} onHint={() => setHints(hints + 1)} />
+      <PuzzleControls {...props} hints={hints} onHint={() => setHints(hints + 1)} />
     </LessonPanel>
   );
 }

@@ -50,13 +50,13 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
     currentTarget.setPointerCapture(pointerId);
   };
   const move = ({ clientX }: PointerEvent) => {
-    const held = grip.current;
-    if (held === undefined) return;
-    held.isDragged ||= Math.abs(clientX - held.x) >= DRAG_THRESHOLD_PX;
-    const to = Math.max(0, Math.min(last, held.place + Math.round((clientX - held.x) / held.step)));
-    if (to === held.place && !held.hasChanged) return;
-    moveTo(to, held.hasChanged);
-    held.hasChanged = true;
+    const drag = grip.current;
+    if (drag === undefined) return;
+    drag.isDragged ||= Math.abs(clientX - drag.x) >= DRAG_THRESHOLD_PX;
+    const to = Math.max(0, Math.min(last, drag.place + Math.round((clientX - drag.x) / drag.step)));
+    if (to === drag.place && !drag.hasChanged) return;
+    moveTo(to, drag.hasChanged);
+    drag.hasChanged = true;
   };
   const release = () => {
     if (grip.current?.isDragged === false) moveTo(place + grip.current.side);
@@ -64,7 +64,7 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
     grip.current = undefined;
   };
   // The number keeps the width of its longest value, so that nothing moves under the pointer.
-  const longest = Math.max(...number.values.map((_, one) => formatWhatIfValue(number, one).length));
+  const longest = Math.max(...number.values.map((_, index) => formatWhatIfValue(number, index).length));
   return (
     <span
       className="what-if-number bold digits unbroken"
@@ -81,8 +81,8 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
       <span className="what-if-value" aria-hidden="true" style={{ minWidth: `${longest}ch` }}>
         {formatWhatIfValue(number, place)}
         <span className="what-if-places">
-          {number.values.map((value, one) => (
-            <i key={value} data-chosen={one === place ? "" : undefined} />
+          {number.values.map((value, index) => (
+            <i key={value} data-chosen={index === place ? "" : undefined} />
           ))}
         </span>
       </span>

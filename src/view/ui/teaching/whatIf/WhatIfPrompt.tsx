@@ -30,13 +30,13 @@ const LEADING_PUNCTUATION = /^[?,.]/;
 
 /** Browsers may break a line after any control, so each number is kept together with the punctuation that follows it. */
 function QuestionPieces({ pieces }: { readonly pieces: readonly (string | number)[] }) {
-  return pieces.map((piece, at) =>
+  return pieces.map((piece, index) =>
     typeof piece === "string" ? (
       piece.replace(LEADING_PUNCTUATION, "")
     ) : (
       <span key={piece} className="unbroken">
         <DraggableNumber at={piece} />
-        {LEADING_PUNCTUATION.exec(String(pieces[at + 1]))?.[0]}
+        {LEADING_PUNCTUATION.exec(String(pieces[index + 1]))?.[0]}
       </span>
     ),
   );

@@ -61,7 +61,7 @@ function summarizeOpenRun({ store, frames }: AppServices, { config }: RunInputs)
 /** The open run, which is paused while the view is open; undefined until its inputs are known. */
 function useOpenRun(): DescribedRun | undefined {
   const services = useServices();
-  const [open, setOpen] = useState<DescribedRun>();
+  const [run, setOpen] = useState<DescribedRun>();
   useEffect(() => {
     const { session } = services;
     let isOver = false;
@@ -74,7 +74,7 @@ function useOpenRun(): DescribedRun | undefined {
       isOver = true;
     };
   }, [services]);
-  return open;
+  return run;
 }
 
 const bases: readonly SegmentedChoice<ComparisonBasis>[] = [
@@ -93,43 +93,43 @@ function hasFaults({ inputs }: OpenRun): boolean {
   return findFaultPeriod(inputs) !== undefined;
 }
 
-function listOfferedBases(open: OpenRun, branches: readonly Branch[]): readonly SegmentedChoice<ComparisonBasis>[] {
-  const isOffered = { faults: hasFaults(open), here: true, beginning: true, branches: branches.length > 0 };
+function listOfferedBases(run: OpenRun, branches: readonly Branch[]): readonly SegmentedChoice<ComparisonBasis>[] {
+  const isOffered = { faults: hasFaults(run), here: true, beginning: true, branches: branches.length > 0 };
   return bases.filter(({ value }) => isOffered[value]);
 }
 
 /** All choices: by default every mode under the run's own faults, or from the playhead on if it has none. */
-function withDefaults(chosen: CompareChoices, open: DescribedRun, branches: readonly Branch[]) {
-  const { seconds, branch, columns } = chosen;
+function withDefaults(choices: CompareChoices, run: DescribedRun, branches: readonly Branch[]) {
+  const { seconds, branch, columns } = choices;
   // The choices may come from a link, so they need not fit the run.
-  const offered = listOfferedBases(open, branches).find(({ value }) => value === chosen.basis);
-  const basis = offered?.value ?? (hasFaults(open) ? "faults" : "here");
-  const cluster = clusterFor(basis, open);
+  const offered = listOfferedBases(run, branches).find(({ value }) => value === choices.basis);
+  const basis = offered?.value ?? (hasFaults(run) ? "faults" : "here");
+  const cluster = clusterFor(basis, run);
   const fits = ({ writeQuorum, readQuorum }: ComparedSettings): boolean =>
     Math.max(writeQuorum, readQuorum) <= Math.max(cluster.replicaCount, cluster.writeQuorum, cluster.readQuorum);
   return {
     basis,
-    span: SPAN_CHOICES.find(({ value }) => Number(value) === seconds)?.value ?? defaultComparisonSpan(open, basis),
+    span: SPAN_CHOICES.find(({ value }) => Number(value) === seconds)?.value ?? defaultComparisonSpan(run, basis),
     branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
     columns: columns?.every(fits) ? columns : inEveryMode(cluster),
   };
 }
 
-function useComparisonRequest(open: DescribedRun | undefined, chosen: CompareChoices): ComparisonRequest | undefined {
+function useComparisonRequest(run: DescribedRun | undefined, choices: CompareChoices): ComparisonRequest | undefined {
   const branches = useView((state) => state.branches);
   const current = useView((state) => state.currentBranch);
   return useMemo(() => {
-    if (open === undefined) return undefined;
-    const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
-    if (basis !== "branches") return buildSettingsComparison(open, columns, basis, span);
-    return branch === undefined ? undefined : buildBranchComparison(open, current, branch, span);
-  }, [open, chosen, branches, current]);
+    if (run === undefined) return undefined;
+    const { basis, span, branch, columns } = withDefaults(choices, run, branches);
+    if (basis !== "branches") return buildSettingsComparison(run, columns, basis, span);
+    return branch === undefined ? undefined : buildBranchComparison(run, current, branch, span);
+  }, [run, choices, branches, current]);
 }
 
 interface ChoicesProps {
   readonly open: DescribedRun;
   readonly chosen: CompareChoices;
-  readonly onChoose: (chosen: CompareChoices) => void;
+  readonly onChoose: (choices: CompareChoices) => void;
 }
 
 /** In a small window the choices are collapsed, so that the results are immediately visible. */
@@ -162,7 +162,7 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
   const branches = useView((state) => state.branches);
   const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
   // Columns that were chosen for another number of voters do not carry over.
-  const kept =
+  const validChoices =
     open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
   return (
     <div className="compare-choices row gap-4 wrap">
@@ -170,7 +170,7 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
         label="What to compare"
         value={basis}
         choices={listOfferedBases(open, branches)}
-        onChoose={(next) => onChoose({ ...kept, basis: next, seconds: undefined })}
+        onChoose={(next) => onChoose({ ...validChoices, basis: next, seconds: undefined })}
       />
       {basis === "branches" && branch !== undefined ? (
         <SelectField
@@ -200,17 +200,17 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
 }
 
 /** Describes the faults that all runs share, and any options that a column lacks. */
-function describeSetup(open: DescribedRun, chosen: CompareChoices, order: ComparisonRequest): string {
-  const { basis, columns } = withDefaults(chosen, open, []);
-  if (order.kind === "runs") return "";
+function describeSetup(run: DescribedRun, choices: CompareChoices, request: ComparisonRequest): string {
+  const { basis, columns } = withDefaults(choices, run, []);
+  if (request.kind === "runs") return "";
   const modes = columns.map(({ mode }) => mode);
-  const faults = [...(basis === "here" ? open.beginning : []), ...describeOwnFaults(open.inputs, order)];
-  return faults.concat(describeDroppedOptions(open.inputs, modes) ?? []).join(" ");
+  const faults = [...(basis === "here" ? run.beginning : []), ...describeOwnFaults(run.inputs, request)];
+  return faults.concat(describeDroppedOptions(run.inputs, modes) ?? []).join(" ");
 }
 
-function describeProgress(found: ComparisonResults | undefined): string {
-  if (found === undefined) return "Computing the runs on a single thread";
-  const missing = found.runs.filter((run) => run === undefined).length;
+function describeProgress(results: ComparisonResults | undefined): string {
+  if (results === undefined) return "Computing the runs on a single thread";
+  const missing = results.runs.filter((run) => run === undefined).length;
   return `Computing ${missing === 1 ? "the missing column" : `the ${missing} missing columns`}`;
 }
 
@@ -248,44 +248,45 @@ function describeOtherClusterKind({
   return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].others;
 }
 
-function description(order: ComparisonRequest | undefined, { columns }: CompareChoices): string {
-  const how = "Your run is paused while you compare.";
-  if (order === undefined) return how;
-  if (order.kind === "runs")
-    return `Two branches, starting shortly before they diverge at ${formatClock(order.from)}. ${how}`;
-  const since = order.since === "here" ? `from ${formatClock(order.from)}` : "from the start";
-  const what = columns === undefined && !hasController(order.inputs.config.cluster) ? "every mode" : "other settings";
-  return `Seed ${order.inputs.config.seed}, same commands, ${what} ${since}. ${describeOtherClusterKind(order)}${how}`;
+function description(request: ComparisonRequest | undefined, { columns }: CompareChoices): string {
+  const pauseNote = "Your run is paused while you compare.";
+  if (request === undefined) return pauseNote;
+  if (request.kind === "runs")
+    return `Two branches, starting shortly before they diverge at ${formatClock(request.from)}. ${pauseNote}`;
+  const startText = request.since === "here" ? `from ${formatClock(request.from)}` : "from the start";
+  const subject =
+    columns === undefined && !hasController(request.inputs.config.cluster) ? "every mode" : "other settings";
+  return `Seed ${request.inputs.config.seed}, same commands, ${subject} ${startText}. ${describeOtherClusterKind(request)}${pauseNote}`;
 }
 
 const NO_CHOICES: CompareChoices = {};
 
 function Comparison(): ReactNode {
   const { store } = useServices();
-  const open = useOpenRun();
-  const chosen = useView((state) => state.compareChoices) ?? NO_CHOICES;
+  const run = useOpenRun();
+  const selected = useView((state) => state.compareChoices) ?? NO_CHOICES;
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  const order = useComparisonRequest(open, chosen);
-  const { state, cancel, again } = useRunComparison(order);
-  const found = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
+  const request = useComparisonRequest(run, selected);
+  const { state, cancel, again } = useRunComparison(request);
+  const results = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
   const [isForClass, setForClass] = useState(useView(({ isPresenting }) => isPresenting));
-  const setUp = open === undefined || order === undefined ? "" : describeSetup(open, chosen, order);
+  const setUp = run === undefined || request === undefined ? "" : describeSetup(run, selected, request);
   const choose = (next: CompareChoices) => {
     again();
     store.getState().chooseWhatToCompare(next);
   };
-  const choices = open === undefined || isForClass ? undefined : { open, chosen, onChoose: choose };
+  const choices = run === undefined || isForClass ? undefined : { open: run, chosen: selected, onChoose: choose };
   return (
-    <CompareFrame description={isForClass ? undefined : description(order, chosen)}>
+    <CompareFrame description={isForClass ? undefined : description(request, selected)}>
       {choices && (isLarge ? <Choices {...choices} /> : <CollapsedChoices {...choices} />)}
       <Progress state={state} onCancel={cancel} onAgain={again} />
       <Button className="compare-audience" onClick={() => setForClass(!isForClass)}>
         {isForClass ? "Settings and details" : "Present"}
       </Button>
-      {found === undefined || isForClass ? null : <CompareOutcome found={found} setUp={setUp} />}
+      {results === undefined || isForClass ? null : <CompareOutcome found={results} setUp={setUp} />}
       {choices !== undefined && isLarge ? <Columns {...choices} /> : null}
-      {found === undefined || isForClass ? null : (
-        <ComparePlayback found={found} isBelowEditor={isLarge && found.order.kind === "settings"} />
+      {results === undefined || isForClass ? null : (
+        <ComparePlayback found={results} isBelowEditor={isLarge && results.order.kind === "settings"} />
       )}
       {isForClass && state.kind === "done" ? <ProjectorComparison found={state.found} setUp={setUp} /> : null}
     </CompareFrame>

@@ -36,8 +36,8 @@ interface ComparisonWorker {
   order: ComparisonRequest;
 }
 
-function differOnlyInColumns(one: ComparisonRequest, other: ComparisonRequest): boolean {
-  return one.kind === "settings" && other.kind === "settings" && deepEqual({ ...one, columns: other.columns }, other);
+function differOnlyInColumns(a: ComparisonRequest, b: ComparisonRequest): boolean {
+  return a.kind === "settings" && b.kind === "settings" && deepEqual({ ...a, columns: b.columns }, b);
 }
 
 function closeWorker({ comparison, playhead }: ComparisonWorker): void {
@@ -45,62 +45,63 @@ function closeWorker({ comparison, playhead }: ComparisonWorker): void {
   comparison.close();
 }
 
-/** Computes the comparison `order`, and returns its progress with functions to cancel and to start it again. */
-export function useRunComparison(order: ComparisonRequest | undefined) {
+/** Computes the comparison `request`, and returns its progress with functions to cancel and to start it again. */
+export function useRunComparison(request: ComparisonRequest | undefined) {
   const { openComparison } = useServices();
   const [state, setState] = useState<ComparisonState>(INITIAL_STATE);
   const [isCancelled, setCancelled] = useState(false);
-  const open = useRef<ComparisonWorker>(undefined);
+  const workerRef = useRef<ComparisonWorker>(undefined);
   const close = useCallback(() => {
-    if (open.current !== undefined) closeWorker(open.current);
-    open.current = undefined;
+    if (workerRef.current !== undefined) closeWorker(workerRef.current);
+    workerRef.current = undefined;
   }, []);
   useEffect(() => close, [close]);
   useEffect(() => {
-    if (order === undefined || isCancelled) return close();
+    if (request === undefined || isCancelled) return close();
     let isOver = false;
     const fail = (comparison: RunComparison, error: unknown) => {
       // Closing a worker rejects its pending requests, which is expected.
-      if (open.current?.comparison !== comparison) return;
+      if (workerRef.current?.comparison !== comparison) return;
       close();
       setState({ kind: "failed", message: errorMessage(error) });
     };
     const begin = (): ComparisonWorker => {
-      const comparison = openComparison(order);
+      const comparison = openComparison(request);
       const pictures: RunComparison["pictures"] = (at, motion) => comparison.pictures(at, motion);
       const onProblem = (error: unknown) => fail(comparison, error);
-      return { comparison, order, playhead: new Playhead({ span: order, pictures, onProblem }) };
+      return { comparison, order: request, playhead: new Playhead({ span: request, pictures, onProblem }) };
     };
-    const known = async (thread: ComparisonWorker): Promise<ComparisonResults | undefined> => {
-      if (thread.order === order || order.kind !== "settings") return undefined;
-      thread.order = order;
-      const runs = await thread.comparison.choose(order.columns);
+    const readResults = async (thread: ComparisonWorker): Promise<ComparisonResults | undefined> => {
+      if (thread.order === request || request.kind !== "settings") return undefined;
+      thread.order = request;
+      const runs = await thread.comparison.choose(request.columns);
       thread.playhead.forget();
-      return runs.some((run) => run !== undefined) ? { order, runs, playhead: thread.playhead } : undefined;
+      return runs.some((run) => run !== undefined) ? { order: request, runs, playhead: thread.playhead } : undefined;
     };
     const compute = async (thread: ComparisonWorker) => {
-      const found = await known(thread);
+      const results = await readResults(thread);
       for (let share = 0; !isOver; ) {
-        setState({ kind: "computing", share, found });
+        setState({ kind: "computing", share, found: results });
         const progress = await thread.comparison.advance();
         if (isOver) return;
         const { result: runs } = progress;
-        if (runs !== undefined) return setState({ kind: "done", found: { order, runs, playhead: thread.playhead } });
+        if (runs !== undefined)
+          return setState({ kind: "done", found: { order: request, runs, playhead: thread.playhead } });
         share = progress.share;
       }
     };
-    if (open.current !== undefined && !differOnlyInColumns(open.current.order, order)) close();
-    open.current ??= begin();
-    const { current: thread } = open;
+    if (workerRef.current !== undefined && !differOnlyInColumns(workerRef.current.order, request)) close();
+    workerRef.current ??= begin();
+    const { current: thread } = workerRef;
     compute(thread).catch((error: unknown) => fail(thread.comparison, error));
     return () => {
       isOver = true;
     };
-  }, [order, isCancelled, openComparison, close]);
+  }, [request, isCancelled, openComparison, close]);
   const cancel = useCallback(() => {
     setCancelled(true);
     setState({ kind: "cancelled" });
   }, []);
-  const again = useCallback(() => setCancelled(false), []);
-  return { state, cancel, again };
+  const retry = useCallback(() => setCancelled(false), []);
+  return { state, cancel, again: retry };
 }

@@ -37,11 +37,11 @@ import { useConflicts } from "./useConflicts.ts";
 
 /** Moves the focus to the view when it opens, so that the view's keys work. Returns a reference for its element. */
 function useFocusOnMount() {
-  const picture = useRef<HTMLElement>(null);
+  const viewRef = useRef<HTMLElement>(null);
   useEffect(() => {
-    picture.current?.focus({ preventScroll: true });
+    viewRef.current?.focus({ preventScroll: true });
   }, []);
-  return picture;
+  return viewRef;
 }
 
 function ConflictingVersions({ compared: { conflict, sides, hues, prices } }: { readonly compared: ConflictContext }) {
@@ -49,18 +49,18 @@ function ConflictingVersions({ compared: { conflict, sides, hues, prices } }: { 
   const hasTwoPrices = new Set(payloads.map((payload) => payload.kind === "product" && payload.priceCents)).size > 1;
   return (
     <ul className="line gap-4" aria-label="Conflicting versions">
-      {conflict.texts.map(({ payload, writer, version }, at) => {
-        const held = conflict.versions.find(
+      {conflict.texts.map(({ payload, writer, version }, index) => {
+        const entry = conflict.versions.find(
           ({ stored }) =>
             stored.version.stamp?.count === version.stamp?.count && stored.version.stamp?.coordinator === writer,
         );
         return (
-          <li key={sides[at]} className="rules-text line gap-3">
-            <VersionIcon payload={payload} hues={[hues[at] ?? 0]} />
+          <li key={sides[index]} className="rules-text line gap-3">
+            <VersionIcon payload={payload} hues={[hues[index] ?? 0]} />
             <div>
-              <p className="small quiet">{sides[at]} wrote</p>
+              <p className="small quiet">{sides[index]} wrote</p>
               <p className="large bold">
-                {prices?.[at] ?? payload.name}
+                {prices?.[index] ?? payload.name}
                 {prices === undefined && hasTwoPrices && payload.kind === "product"
                   ? `, ${formatShortPrice(payload.priceCents)}`
                   : null}
@@ -70,7 +70,7 @@ function ConflictingVersions({ compared: { conflict, sides, hues, prices } }: { 
               </p>
               <p className="small quiet">
                 at {formatClock(version.stamp?.at ?? 0)} by {shownName(writer)}’s clock, on{" "}
-                {formatList((held?.heldBy ?? []).map(shownName))}
+                {formatList((entry?.heldBy ?? []).map(shownName))}
               </p>
             </div>
           </li>
@@ -122,7 +122,7 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
   const canReembed = useView((state) => selectSupports(state, "reembedding"));
   const hasBeginning = useView(({ conflict, cuts }) => conflict?.since !== undefined && cuts.length === 0);
   const { conflict, sides } = compared;
-  const now = leaderlessConfigOf(config.cluster).conflictRule;
+  const currentRule = leaderlessConfigOf(config.cluster).conflictRule;
   const [earlier, later] = conflict.texts;
   const region = config.cluster.regions.find(
     ({ replicas }) => earlier !== undefined && replicas.includes(earlier.writer),
@@ -135,15 +135,15 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
     .filter((id) => second?.includes(id) !== true && id !== later?.client);
   const canBeNewer = canReembed && hasBeginning && later !== undefined && earlier?.model === 1 && shops.length > 0;
   const onNewer = () => void upgradeEmbeddingModel(services, shops, sides[0] ?? "");
-  const columns = CONFLICT_RULE_ORDER.flatMap((rule, at) => {
-    const outcome = conflict.outcomes.find((one) => one.rule === rule);
+  const columns = CONFLICT_RULE_ORDER.flatMap((rule, index) => {
+    const outcome = conflict.outcomes.find((candidate) => candidate.rule === rule);
     if (outcome === undefined) return [];
     return (
       <RuleColumn
         key={rule}
         outcome={outcome}
-        number={at + 1}
-        isChosen={rule === now}
+        number={index + 1}
+        isChosen={rule === currentRule}
         compared={compared}
         onChoose={() => void setConflictRule(services, rule)}
         onNewer={canBeNewer ? onNewer : undefined}
@@ -188,7 +188,7 @@ function formatTitle(conflicts: Conflicts | undefined): string {
 
 export default function ConflictRulesView() {
   const services = useServices();
-  const picture = useFocusOnMount();
+  const viewRef = useFocusOnMount();
   const [item, setItem] = useState<string>();
   // During a partition, the followed item takes over as soon as it has a conflict.
   const followedId = useView(({ followed, cuts }) =>
@@ -196,20 +196,21 @@ export default function ConflictRulesView() {
   );
   const conflicts = useConflicts(item ?? followedId);
   const config = useView((state) => state.config);
-  const isCut = useView(({ cuts }) => cuts.length > 0);
+  const isDisconnected = useView(({ cuts }) => cuts.length > 0);
   const endedAt = useView((state) => state.conflict?.at);
   const { store } = services;
   useEffect(() => store.getState().conflictSeen(endedAt), [store, endedAt]);
-  const asked = conflicts?.queryLabel;
+  const queryLabel = conflicts?.queryLabel;
   useDigitKeys((digit) => {
     const rule = CONFLICT_RULE_ORDER[digit - 1];
     if (rule !== undefined) void setConflictRule(services, rule);
     return rule !== undefined;
   });
-  const shown = conflicts?.shown;
-  const compared = shown === undefined || config === undefined ? undefined : buildConflictContext(shown, config, asked);
+  const conflict = conflicts?.shown;
+  const context =
+    conflict === undefined || config === undefined ? undefined : buildConflictContext(conflict, config, queryLabel);
   return (
-    <section className="rules unringed rows cover scrolls" aria-label="Conflict resolution" ref={picture} tabIndex={-1}>
+    <section className="rules unringed rows cover scrolls" aria-label="Conflict resolution" ref={viewRef} tabIndex={-1}>
       <div className="compact-bar">
         <CompactCluster />
         <CloseViewButton />
@@ -218,23 +219,23 @@ export default function ConflictRulesView() {
         <div className="rows starts spreads">
           <h2 className="rules-title bold">
             {formatTitle(conflicts)}{" "}
-            {shown === undefined ? null : (
-              <span className="block">{compared?.prices ? "Which one survives?" : "Can customers still find it?"}</span>
+            {conflict === undefined ? null : (
+              <span className="block">{context?.prices ? "Which one survives?" : "Can customers still find it?"}</span>
             )}
           </h2>
-          {compared === undefined ? (
+          {context === undefined ? (
             <EmptyState conflicts={conflicts} />
           ) : (
-            <ChooseRulePrompt isCut={isCut} hasEnded={endedAt !== undefined} />
+            <ChooseRulePrompt isCut={isDisconnected} hasEnded={endedAt !== undefined} />
           )}
-          {compared === undefined || compared.prices || config?.cluster.searchIndex === undefined ? null : (
+          {context === undefined || context.prices || config?.cluster.searchIndex === undefined ? null : (
             <p className="small quiet">{describeIndexCaveat(config.cluster.searchIndex)}</p>
           )}
-          {shown === undefined || conflicts === undefined || conflicts.items.length < 2 ? null : (
+          {conflict === undefined || conflicts === undefined || conflicts.items.length < 2 ? null : (
             <SelectField
               row
               label={`One of ${conflicts.items.length} conflicts`}
-              value={shown.id}
+              value={conflict.id}
               choices={conflicts.items.map(({ id, title }) => ({
                 value: id,
                 label: title === id ? id : `${title} (${id})`,
@@ -243,9 +244,9 @@ export default function ConflictRulesView() {
             />
           )}
         </div>
-        {compared === undefined ? null : <ConflictingVersions compared={compared} />}
+        {context === undefined ? null : <ConflictingVersions compared={context} />}
       </header>
-      {compared === undefined || config === undefined ? null : <Columns compared={compared} config={config} />}
+      {context === undefined || config === undefined ? null : <Columns compared={context} config={config} />}
     </section>
   );
 }

@@ -14,11 +14,11 @@ import { getDrillSession } from "./drillSession.ts";
 import "./drill.css";
 
 function openLink(services: AppServices, fragment: string): void {
-  const read = readDrillLink(fragment);
-  if (read.ok) getDrillSession(services).openLinked(read.value);
+  const link = readDrillLink(fragment);
+  if (link.ok) getDrillSession(services).openLinked(link.value);
   else {
     services.store.getState().closeView();
-    services.store.getState().notifyUntilDismissed(read.problem);
+    services.store.getState().notifyUntilDismissed(link.problem);
   }
   services.store.getState().drillLinkRead();
 }
@@ -31,8 +31,8 @@ function useStageSetup(services: AppServices): ClusterSetup | undefined {
     if (drillLink !== undefined || scenario?.drillResult !== undefined) return;
     // If the stage's settings cannot be used, the form starts from the default cluster.
     const hasTable = getDrillSession(services).store.getState().table !== undefined;
-    void notifyOnError(services, () => readOpenSetup(services)).then((read) =>
-      setSetup(hasTable ? read : (read ?? {})),
+    void notifyOnError(services, () => readOpenSetup(services)).then((current) =>
+      setSetup(hasTable ? current : (current ?? {})),
     );
   }, [services]);
   return setup;

@@ -74,12 +74,12 @@ export class DrillSession {
     const keys = plan.columns.map(searchKey);
     this.#runTable(plan, plan);
     for (const key of this.store.getState().searches.keys()) if (!keys.includes(key)) this.#dropSearch(key);
-    const kept = plan.columns.flatMap((column) => [
+    const keptKeys = plan.columns.flatMap((column) => [
       suggestionKey(column, "remedy"),
       ...column.cells.map(({ id }) => suggestionKey(column, id)),
     ]);
     this.store.setState(({ suggestions }) => ({
-      suggestions: new Map([...suggestions].filter(([key]) => kept.includes(key))),
+      suggestions: new Map([...suggestions].filter(([key]) => keptKeys.includes(key))),
     }));
   }
 
@@ -103,9 +103,9 @@ export class DrillSession {
   }
 
   continueTable(): void {
-    const shown = this.store.getState().table?.value;
-    if (shown !== undefined)
-      this.#runTable(planDrill(shown.columns.map(({ name, setup }) => ({ name, setup }))), shown);
+    const table = this.store.getState().table?.value;
+    if (table !== undefined)
+      this.#runTable(planDrill(table.columns.map(({ name, setup }) => ({ name, setup }))), table);
   }
 
   search(column: DrillColumn, includesDiskLoss: boolean): void {
@@ -160,7 +160,7 @@ export class DrillSession {
 
   #dropSearch(key: string): void {
     this.#computations.cancel(key);
-    this.store.setState(({ searches }) => ({ searches: new Map([...searches].filter(([other]) => other !== key)) }));
+    this.store.setState(({ searches }) => ({ searches: new Map([...searches].filter(([id]) => id !== key)) }));
   }
 
   #runTable(plan: DrillTable, initial: DrillTable): void {

@@ -16,25 +16,25 @@ async function createQuery({ session }: AppServices, { itemId: id, replicaId }: 
   return createSimilarItemsQuery(item);
 }
 
-async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Promise<void> {
+async function previewWrongAnswer(services: AppServices, answer: WrongAnswer): Promise<void> {
   const { store, session } = services;
-  if (wrong.isOmitted) {
+  if (answer.isOmitted) {
     // The overview shows the omission, and a panel there would cover the button that continues the run.
     store.getState().showShard(undefined);
     store.getState().closePanel();
     return;
   }
   if (store.getState().sharded !== undefined) {
-    store.getState().showShard(wrong.shard);
-    await session.showShard(wrong.shard);
+    store.getState().showShard(answer.shard);
+    await session.showShard(answer.shard);
   }
-  const query = await createQuery(services, wrong);
-  if (selectShownWrongAnswer(store.getState()) !== wrong) return;
-  store.getState().showWrongAnswer(query, wrong.replicaId);
+  const query = await createQuery(services, answer);
+  if (selectShownWrongAnswer(store.getState()) !== answer) return;
+  store.getState().showWrongAnswer(query, answer.replicaId);
 }
 
-function hasPlayedPast({ at }: WrongAnswer, now: ViewState, before: ViewState): boolean {
-  return now.playing && now.runId === before.runId && before.virtualNow < at && now.virtualNow >= at;
+function hasPlayedPast({ at }: WrongAnswer, next: ViewState, before: ViewState): boolean {
+  return next.playing && next.runId === before.runId && before.virtualNow < at && next.virtualNow >= at;
 }
 
 const followedPages = new WeakSet<AppServices>();
@@ -44,13 +44,13 @@ export function stopAtWrongAnswers(services: AppServices): void {
   if (followedPages.has(services)) return;
   followedPages.add(services);
   const { store } = services;
-  store.subscribe((now, before) => {
-    const wrong = selectDrillResult(now)?.wrongAnswer;
-    if (wrong === undefined || now.view === "drill") return;
+  store.subscribe((next, before) => {
+    const answer = selectDrillResult(next)?.wrongAnswer;
+    if (answer === undefined || next.view === "drill") return;
     // Unlike `session.hold`, going back a frame does not keep the user from seeking to a later time.
-    if (hasPlayedPast(wrong, now, before)) void seekTo(services, wrong.at);
-    if (selectShownWrongAnswer(now) === undefined || selectShownWrongAnswer(before) === wrong) return;
-    now.wrongAnswerReached();
-    void notifyOnError(services, () => previewWrongAnswer(services, wrong));
+    if (hasPlayedPast(answer, next, before)) void seekTo(services, answer.at);
+    if (selectShownWrongAnswer(next) === undefined || selectShownWrongAnswer(before) === answer) return;
+    next.wrongAnswerReached();
+    void notifyOnError(services, () => previewWrongAnswer(services, answer));
   });
 }

@@ -9,10 +9,10 @@ export function HistoryFooter({ id }: { readonly id: string }): ReactNode {
   const { store } = useServices();
   const lostAt = useView((state) => findLossTimes(state).get(id));
   // The product may so far only have stood in for one with a history.
-  const open = (): void => store.getState().writeToItem(id);
+  const openWrite = (): void => store.getState().writeToItem(id);
   return (
     <div className="buttons medium">
-      <Button onClick={open}>Write, read or choose a product</Button>
+      <Button onClick={openWrite}>Write, read or choose a product</Button>
       <p className="quiet" role="status">
         {lostAt === undefined ? "" : `An acknowledged write was lost at ${formatClock(lostAt)}.`}
       </p>

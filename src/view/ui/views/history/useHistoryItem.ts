@@ -38,10 +38,10 @@ interface HistoryItem {
 /** Without a choice, stores a product that has lost a write or, failing that, has been written. Until there is one, the first product stands in. */
 export function useHistoryItem(): HistoryItem {
   const services = useServices();
-  const chosen = useView(selectChosenItem);
+  const chosenId = useView(selectChosenItem);
   const [items, setItems] = useState<readonly Item[]>();
   const [problem, setProblem] = useState<string>();
-  const isSettled = chosen !== undefined;
+  const isSettled = chosenId !== undefined;
   const isFollowing = useView((state) => state.layout.isFollowing);
   useEffect(() => {
     // The Write panel would otherwise replace a lesson's product with its own default.
@@ -59,11 +59,11 @@ export function useHistoryItem(): HistoryItem {
         setItems(answer);
         const state = store.getState();
         if (selectChosenItem(state) !== undefined || (state.shard ?? 0) !== shard) return;
-        const lost = findLossTimes(state);
-        state.chooseItem((answer.find(({ id }) => lost.has(id)) ?? findWrittenItem(answer))?.id);
+        const lossTimes = findLossTimes(state);
+        state.chooseItem((answer.find(({ id }) => lossTimes.has(id)) ?? findWrittenItem(answer))?.id);
       },
       onProblem: (error) => setProblem(errorMessage(error)),
     });
   }, [services, isSettled]);
-  return { id: chosen ?? items?.[0]?.id, isLoading: !isSettled && items === undefined, problem };
+  return { id: chosenId ?? items?.[0]?.id, isLoading: !isSettled && items === undefined, problem };
 }

@@ -39,9 +39,9 @@ interface MapProps {
 
 function SingleMap({ scene, isTold }: MapProps): ReactNode {
   const [map, setMap] = useState<InteractiveMap>();
-  const look = useMemo(() => createReplicaMapRenderer(scene), [scene]);
+  const renderer = useMemo(() => createReplicaMapRenderer(scene), [scene]);
   useReportViewReady(true);
-  const ask = (position: number) => {
+  const searchAt = (position: number) => {
     searchFromMap(scene, { kind: "item", position });
     scene.services.store.getState().showSearch();
   };
@@ -50,20 +50,20 @@ function SingleMap({ scene, isTold }: MapProps): ReactNode {
       {isTold ? <LessonMapHeader scene={scene} /> : <ClusterMapHeader scene={scene} />}
       <MapSurface
         scene={scene}
-        look={look}
+        look={renderer}
         map={map}
         onMap={setMap}
         digits="Keys 1 to 9 select a replica."
         key={String(isTold)}
       />
-      <NearestNames scene={scene} isTold={isTold} asked={look.asked} isOwn />
+      <NearestNames scene={scene} isTold={isTold} asked={renderer.asked} isOwn />
       {isTold ? null : (
         <>
           <MapToolbar scene={scene} map={map} />
           <MapFooter scene={scene} />
         </>
       )}
-      <MapList scene={scene} onAsk={ask} />
+      <MapList scene={scene} onAsk={searchAt} />
     </div>
   );
 }
@@ -75,8 +75,8 @@ function PairButton({ isPressed }: { readonly isPressed: boolean }): ReactNode {
   if (first === undefined || second === undefined) return null;
   const toggle = (): void => {
     const { comparison, mapReplica, chooseMapPair } = store.getState();
-    const chosen: ReplicaPair = [first, mapReplica === undefined || mapReplica === first ? second : mapReplica];
-    chooseMapPair(isPressed ? undefined : ((comparison && findDisagreeingReplicas(comparison)) ?? chosen));
+    const pair: ReplicaPair = [first, mapReplica === undefined || mapReplica === first ? second : mapReplica];
+    chooseMapPair(isPressed ? undefined : ((comparison && findDisagreeingReplicas(comparison)) ?? pair));
   };
   return (
     <Button className="map-pair-button inverts" title="Compare replicas" aria-pressed={isPressed} onClick={toggle}>
@@ -88,16 +88,16 @@ function PairButton({ isPressed }: { readonly isPressed: boolean }): ReactNode {
 
 function MapScreen({ scene }: { readonly scene: MapScene }): ReactNode {
   const showsList = useStore(scene.store, (state) => state.showsList);
-  const isTold = useView((state) => selectLessonProgress(state) !== undefined);
-  const wanted = useView((state) => (isTold ? selectScenePair(state) : state.mapPair));
+  const isLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  const wantedPair = useView((state) => (isLesson ? selectScenePair(state) : state.mapPair));
   const ids = useReplicaIds();
-  const pair = wanted?.every((id) => ids.includes(id)) ? wanted : undefined;
+  const pair = wantedPair?.every((id) => ids.includes(id)) ? wantedPair : undefined;
   return (
     <ClockedSection className="map cover" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
-      {isTold && pair !== undefined ? null : (
+      {isLesson && pair !== undefined ? null : (
         <div className="compact-bar">
-          {isTold || pair !== undefined ? <CompactCluster /> : <ReplicaMinimaps scene={scene} />}
-          {isTold ? null : (
+          {isLesson || pair !== undefined ? <CompactCluster /> : <ReplicaMinimaps scene={scene} />}
+          {isLesson ? null : (
             <>
               <PairButton isPressed={pair !== undefined} />
               <CloseViewButton />
@@ -106,9 +106,9 @@ function MapScreen({ scene }: { readonly scene: MapScene }): ReactNode {
         </div>
       )}
       {pair === undefined ? (
-        <SingleMap scene={scene} isTold={isTold} />
+        <SingleMap scene={scene} isTold={isLesson} />
       ) : (
-        <SearchPair scene={scene} pair={pair} isTold={isTold} />
+        <SearchPair scene={scene} pair={pair} isTold={isLesson} />
       )}
     </ClockedSection>
   );

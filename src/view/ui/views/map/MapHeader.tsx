@@ -80,18 +80,18 @@ export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
   const { itemId, problem } = query;
-  const own = itemId === undefined ? undefined : model.positions.get(itemId);
+  const itemPosition = itemId === undefined ? undefined : model.positions.get(itemId);
   const isPlace = activeDroppedMarker({ query, dropped }) !== undefined;
-  const calm = isOwn ? "Select a point to see its neighbours." : "Your query is placed on the map too.";
-  const item = own === undefined ? "this item" : model.nameAt(own);
-  const words = isPlace
+  const idleHint = isOwn ? "Select a point to see its neighbours." : "Your query is placed on the map too.";
+  const item = itemPosition === undefined ? "this item" : model.nameAt(itemPosition);
+  const hint = isPlace
     ? "The point you picked and its five nearest items."
-    : (problem ?? (itemId === undefined ? calm : `The embedding of ${item}.`));
+    : (problem ?? (itemId === undefined ? idleHint : `The embedding of ${item}.`));
   const isPlane = model.isLaidOut && !model.isArranged && !model.isOfColours;
   return (
     <MapHeader
       title={["An embedding is a point.", isPlane ? "Distant points differ." : "Nearby points are similar."]}
-      hint={<MapHint scene={scene} words={words} hasCross={isPlace || itemId !== undefined} />}
+      hint={<MapHint scene={scene} words={hint} hasCross={isPlace || itemId !== undefined} />}
     />
   );
 }

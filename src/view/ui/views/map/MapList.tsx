@@ -17,22 +17,24 @@ import type { MapScene } from "./mapScene.ts";
 const MAX_LISTED_ITEMS = 100;
 
 /** Indices of the items that are not in their normal state, most severe first. */
-function differencesOf(model: MapModel, shown: MapReplicaFilter): readonly number[] {
-  const standings = model.standingsOf(shown);
-  const rank = REPLICA_ITEM_STATES.map((holding) => STATES_BY_SEVERITY.indexOf(holding));
-  const held = STATES_BY_SEVERITY.indexOf("held");
-  const found: number[] = [];
+function differencesOf(model: MapModel, filter: MapReplicaFilter): readonly number[] {
+  const standings = model.standingsOf(filter);
+  const rank = REPLICA_ITEM_STATES.map((status) => STATES_BY_SEVERITY.indexOf(status));
+  const heldRank = STATES_BY_SEVERITY.indexOf("held");
+  const positions: number[] = [];
   for (let position = 0; position < model.size; position += 1) {
-    if ((rank[standings[position] ?? 0] ?? 0) > held) found.push(position);
+    if ((rank[standings[position] ?? 0] ?? 0) > heldRank) positions.push(position);
   }
-  return found.sort((a, b) => (rank[standings[b] ?? 0] ?? 0) - (rank[standings[a] ?? 0] ?? 0) || a - b);
+  return positions.sort((a, b) => (rank[standings[b] ?? 0] ?? 0) - (rank[standings[a] ?? 0] ?? 0) || a - b);
 }
 
-function describeLocation(model: MapModel, shown: MapReplicaFilter, position: number): string {
-  if (shown !== "all") return "";
-  const wanted = model.standingsOf(shown)[position];
-  const at = (model.holdings?.replicas ?? []).filter(({ alive, standings }) => alive && standings[position] === wanted);
-  return ` on ${at.map(({ replicaId }) => shownName(replicaId)).join(", ")}`;
+function describeLocation(model: MapModel, filter: MapReplicaFilter, position: number): string {
+  if (filter !== "all") return "";
+  const status = model.standingsOf(filter)[position];
+  const holders = (model.holdings?.replicas ?? []).filter(
+    ({ alive, standings }) => alive && standings[position] === status,
+  );
+  return ` on ${holders.map(({ replicaId }) => shownName(replicaId)).join(", ")}`;
 }
 
 interface RowProps {
@@ -43,9 +45,9 @@ interface RowProps {
 }
 
 function ItemRow({ model, shown, position, onAsk }: RowProps) {
-  const pointing = useItemHighlight(model.ids[position] ?? "");
+  const highlight = useItemHighlight(model.ids[position] ?? "");
   const payload = model.payloads[position];
-  const holding = model.standingAt(shown, position);
+  const status = model.standingAt(shown, position);
   if (payload === undefined) return null;
   return (
     <li>
@@ -53,14 +55,14 @@ function ItemRow({ model, shown, position, onAsk }: RowProps) {
         type="button"
         className="map-item row wide ink fine round target pad-x-1"
         onClick={() => onAsk(position)}
-        {...pointing}
+        {...highlight}
       >
-        <ItemStateIcon holding={holding} />
+        <ItemStateIcon holding={status} />
         <Swatch payload={payload} />
         <span className="map-item-name one-line grow">{payload.name}</span>
         <span className="quiet unbroken">
-          {ITEM_STATE_LABELS[holding]}
-          {holding === "held" ? "" : describeLocation(model, shown, position)}
+          {ITEM_STATE_LABELS[status]}
+          {status === "held" ? "" : describeLocation(model, shown, position)}
         </span>
       </button>
     </li>
@@ -84,12 +86,12 @@ interface MapListProps {
 
 export function MapList({ scene, onAsk }: MapListProps) {
   const large = useStore(scene.store, (state) => state.large);
-  const listed = useStore(scene.store, (state) => state.listed);
+  const listMode = useStore(scene.store, (state) => state.listed);
   const inSight = useStore(scene.store, (state) => state.inSight);
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
-  const positions = listed === "inSight" ? inSight : differencesOf(model, large);
-  const more = positions.length - MAX_LISTED_ITEMS;
+  const positions = listMode === "inSight" ? inSight : differencesOf(model, large);
+  const omittedCount = positions.length - MAX_LISTED_ITEMS;
   const replicas = useView((state) => state.replicas);
   const running = replicas.filter(({ alive }) => alive);
   const isDown = large === "all" ? running.length === 0 : running.every(({ replicaId }) => replicaId !== large);
@@ -97,12 +99,14 @@ export function MapList({ scene, onAsk }: MapListProps) {
     <section className="map-list column gap-1 box pad-y-2 pad-x-3" aria-label="Items on the map">
       <SegmentedControl
         label="Items to list"
-        value={listed}
+        value={listMode}
         choices={choices}
         onChoose={(value) => scene.store.setState({ listed: value })}
       />
       {positions.length === 0 ? (
-        <p className="note">{listed === "inSight" ? "No items are visible." : describeNoDifferences(large, isDown)}</p>
+        <p className="note">
+          {listMode === "inSight" ? "No items are visible." : describeNoDifferences(large, isDown)}
+        </p>
       ) : (
         <ul className="scroller grow">
           {positions.slice(0, MAX_LISTED_ITEMS).map((position) => (
@@ -110,7 +114,7 @@ export function MapList({ scene, onAsk }: MapListProps) {
           ))}
         </ul>
       )}
-      {more > 0 ? <p className="note">and {formatCount(more)} more</p> : null}
+      {omittedCount > 0 ? <p className="note">and {formatCount(omittedCount)} more</p> : null}
     </section>
   );
 }

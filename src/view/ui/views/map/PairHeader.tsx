@@ -36,10 +36,10 @@ export async function askForExample(
   const { searchK, config, query, notify } = store.getState();
   const k = searchK ?? config?.workload.k ?? 1;
   const examples = listExampleQueries(model);
-  const found = await notifyOnError(services, () => askForPairedSearch(session, pair, examples, k));
-  if (found === undefined || store.getState().query !== query) return;
-  store.getState().chooseQuery(found.chosenQuery);
-  if (reportsAgreement && compareResults(found.comparison, pair) === "same") {
+  const search = await notifyOnError(services, () => askForPairedSearch(session, pair, examples, k));
+  if (search === undefined || store.getState().query !== query) return;
+  store.getState().chooseQuery(search.chosenQuery);
+  if (reportsAgreement && compareResults(search.comparison, pair) === "same") {
     notify(
       `${formatNames(pair)} return the same items for all ${plural(examples.length, "sample search", "sample searches")}.`,
     );

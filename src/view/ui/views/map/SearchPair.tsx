@@ -25,7 +25,7 @@ import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
 import { useHops } from "./useHops.ts";
 import { type ShownSearch, usePairedSearch } from "./usePairedSearch.ts";
 
-interface Picture {
+interface PairScene {
   /** The replicas that answered. The chosen pair differs until its answer arrives. */
   readonly pair: ReplicaPair;
   readonly target: Target;
@@ -35,12 +35,12 @@ interface Picture {
 }
 
 /** If one replica was asked twice, its second side stands for `copyHolder` with a copy of that index. */
-function buildPicture(model: MapModel, shown: ShownSearch, copyHolder: ReplicaId): Picture {
-  const items = scoreItems(model, shown.query);
-  const drawn = samplePositions(items);
-  const sides = shown.pair.flatMap((id, place): Side | [] => {
-    const search = judgeReplicaSearch(shown, id);
-    const points = drawn.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
+function buildPicture(model: MapModel, paired: ShownSearch, copyHolder: ReplicaId): PairScene {
+  const items = scoreItems(model, paired.query);
+  const positions = samplePositions(items);
+  const sides = paired.pair.flatMap((id, index): Side | [] => {
+    const search = judgeReplicaSearch(paired, id);
+    const points = positions.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
     const route = search?.path && findRoute(search.path);
     const startName = model.nameAt(model.positions.get(route?.stops[0]?.id ?? "") ?? -1);
     if (search === undefined) return [];
@@ -49,14 +49,14 @@ function buildPicture(model: MapModel, shown: ShownSearch, copyHolder: ReplicaId
       return from && to ? { from, to } : [];
     });
     const side = { search, points, graph, route, startName };
-    const isCopy = place > 0 && id === shown.pair[0];
+    const isCopy = index > 0 && id === paired.pair[0];
     return isCopy ? { ...side, search: { ...search, replicaId: copyHolder }, copiedFrom: id } : side;
   });
   return {
-    pair: shown.pair,
-    target: createTarget(items, shown.comparison.truth),
+    pair: paired.pair,
+    target: createTarget(items, paired.comparison.truth),
     sides,
-    omitted: items.length - drawn.length,
+    omitted: items.length - positions.length,
   };
 }
 
@@ -67,14 +67,17 @@ const TEXT_SPACE = { width: 11, height: 9 } as const;
 const FRAME_HEIGHT = { inLesson: 4.5, otherwise: 9 } as const;
 
 /** Chooses the arrangement that gives the largest pictures in a view of this size. */
-function chooseArrangement({ width, height: whole, em }: BoxSize, isTold: boolean): "columns" | "wide" | "stacked" {
-  const height = whole - FRAME_HEIGHT[isTold ? "inLesson" : "otherwise"] * em;
-  const [beside, below] = [TEXT_SPACE.width * em, TEXT_SPACE.height * em];
-  const columns = width < 3 * beside ? Number.NEGATIVE_INFINITY : Math.min(width / 2, height - below);
-  const wide = Math.min(width / 2 - beside, height);
-  const stacked = Math.min(width - beside, height / 2);
-  if (columns >= Math.max(wide, stacked)) return "columns";
-  return wide >= stacked ? "wide" : "stacked";
+function chooseArrangement(
+  { width, height: fullHeight, em }: BoxSize,
+  isLesson: boolean,
+): "columns" | "wide" | "stacked" {
+  const height = fullHeight - FRAME_HEIGHT[isLesson ? "inLesson" : "otherwise"] * em;
+  const [textWidth, textHeight] = [TEXT_SPACE.width * em, TEXT_SPACE.height * em];
+  const columns = width < 3 * textWidth ? Number.NEGATIVE_INFINITY : Math.min(width / 2, height - textHeight);
+  const wide = Math.min(width / 2 - textWidth, height);
+  const stackedSize = Math.min(width - textWidth, height / 2);
+  if (columns >= Math.max(wide, stackedSize)) return "columns";
+  return wide >= stackedSize ? "wide" : "stacked";
 }
 
 /** Choosing the replica of the other side swaps the two. */
@@ -83,10 +86,10 @@ function ReplicaChooser({ pair, id }: { readonly pair: ReplicaPair; readonly id:
   const ids = useReplicaIds();
   const [first, second] = pair;
   const choose = (name: string): void => {
-    const chosen = ids.find((known) => shownName(known) === name) ?? id;
-    const other = chosen === first || chosen === second ? id : undefined;
-    if (chosen !== id)
-      store.getState().chooseMapPair(id === first ? [chosen, other ?? second] : [other ?? first, chosen]);
+    const chosenId = ids.find((candidate) => shownName(candidate) === name) ?? id;
+    const other = chosenId === first || chosenId === second ? id : undefined;
+    if (chosenId !== id)
+      store.getState().chooseMapPair(id === first ? [chosenId, other ?? second] : [other ?? first, chosenId]);
   };
   const label = id === first ? "First replica" : "Second replica";
   return <SelectField label={label} row value={shownName(id)} choices={ids.map(shownName)} onChoose={choose} />;
@@ -108,15 +111,15 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
     const progress = selectLessonProgress(state);
     return progress !== undefined && getCurrentScene(progress)?.copiedIndex === true;
   });
-  const asked = useMemo((): ReplicaPair => (isCopied ? [pair[0], pair[0]] : pair), [isCopied, pair]);
-  const { answer: shown, problem } = usePairedSearch(asked);
+  const queriedPair = useMemo((): ReplicaPair => (isCopied ? [pair[0], pair[0]] : pair), [isCopied, pair]);
+  const { answer: paired, problem } = usePairedSearch(queriedPair);
   const isLoaded = stage.kind === "shown" && model.size > 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model changes in place, and `version` tells when.
-  const picture = useMemo(
-    () => (shown && isLoaded ? buildPicture(model, shown, pair[1]) : undefined),
-    [model, version, isLoaded, shown, pair],
+  const pairScene = useMemo(
+    () => (paired && isLoaded ? buildPicture(model, paired, pair[1]) : undefined),
+    [model, version, isLoaded, paired, pair],
   );
-  useReportViewReady(picture !== undefined || problem !== undefined);
+  useReportViewReady(pairScene !== undefined || problem !== undefined);
   useEffect(() => {
     if (isLoaded && !isTold && services.store.getState().query.label === "") void askForExample(services, model, pair);
   }, [services, model, pair, isLoaded, isTold]);
@@ -129,9 +132,9 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   }, [isTold]);
 
   const [replays, setReplays] = useState(0);
-  const sides = picture?.sides ?? [];
+  const sides = pairScene?.sides ?? [];
   const hopCount = Math.max(0, ...sides.map(({ route }) => (route?.stops.length ?? 1) - 1));
-  const playback = useHops(isRevealed && picture ? `${replays} ${shown?.chosenQuery.label}` : undefined, hopCount);
+  const playback = useHops(isRevealed && pairScene ? `${replays} ${paired?.chosenQuery.label}` : undefined, hopCount);
   const [size, observe] = useBoxSize();
   const status =
     problem === undefined
@@ -142,12 +145,12 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
     <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isTold ? "" : undefined}>
       {isTold ? (
         <LessonPairHeader
-          query={shown?.chosenQuery}
+          query={paired?.chosenQuery}
           differsMost={
             isRevealed &&
             hasSeveralQueries &&
-            shown !== undefined &&
-            compareResults(shown.comparison, shown.pair) === "different"
+            paired !== undefined &&
+            compareResults(paired.comparison, paired.pair) === "different"
           }
         />
       ) : (
@@ -158,7 +161,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
       )}
       <div className="target-ruler cover" ref={observe} />
       <div className="target-sides" data-arrangement={chooseArrangement(size, isTold)}>
-        {picture === undefined ? (
+        {pairScene === undefined ? (
           <p className="quiet whole-row at-middle to-middle" role="status">
             {status}
           </p>
@@ -168,16 +171,16 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
               key={position}
               {...side}
               graph={isRevealed ? undefined : side.graph}
-              target={picture.target}
+              target={pairScene.target}
               playback={playback}
-              chooser={isTold ? undefined : <ReplicaChooser pair={picture.pair} id={side.search.replicaId} />}
+              chooser={isTold ? undefined : <ReplicaChooser pair={pairScene.pair} id={side.search.replicaId} />}
             />
           ))
         )}
       </div>
       <TargetLegend searches={sides.map(({ search }) => search)} isRevealed={isRevealed} hasHops={hopCount > 0} />
-      {picture?.omitted ? (
-        <p className="note">Of the items far from the query, {formatCount(picture.omitted)} are not drawn.</p>
+      {pairScene?.omitted ? (
+        <p className="note">Of the items far from the query, {formatCount(pairScene.omitted)} are not drawn.</p>
       ) : null}
       <p className="only-read" role="status">
         {isTold || playback.hops < Number.POSITIVE_INFINITY

@@ -68,9 +68,9 @@ export class InteractiveMap {
   readonly #cross = new MarkerAnimation();
   readonly #lister = throttled(LIST_UPDATE_INTERVAL_MS, () => this.#list());
   #transform: ZoomTransform = zoomIdentity;
-  #moves = false;
+  #isAnimating = false;
   #home: { readonly key: string; readonly fit: MapTransform } | undefined;
-  #taken: readonly Box[] = [];
+  #occupiedBoxes: readonly Box[] = [];
   #wordsEnd: Point | undefined;
   /** The point that a lesson has zoomed in on, if any. */
   #focus: Point | undefined;
@@ -85,22 +85,25 @@ export class InteractiveMap {
       // Dragging the cross does not move the map.
       .filter((event: MouseEvent) => !event.ctrlKey && event.button === 0 && !this.#isOnCross(event))
       .on("start", () => {
-        this.#moves = true;
+        this.#isAnimating = true;
       })
       .on("zoom", ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => {
         this.#transform = transform;
         scene.repaint();
       })
       .on("end", () => {
-        this.#moves = false;
+        this.#isAnimating = false;
         scene.store.setState({ zoom: this.#transform.k });
         scene.repaint();
       });
     select(surface).call(this.#zoom);
     this.#stops.push(() => select(surface).on(".zoom", null));
     this.#listen();
-    const around = [hintElement() ?? surface, ...textsOver(surface)];
-    this.#surface = new CanvasSurface(surface, () => this.#resize(), { around, mostResolution: MAP_RESOLUTION });
+    const overlays = [hintElement() ?? surface, ...textsOver(surface)];
+    this.#surface = new CanvasSurface(surface, () => this.#resize(), {
+      around: overlays,
+      mostResolution: MAP_RESOLUTION,
+    });
     this.#canvas = this.#fittedCanvas();
     this.#stops.push(
       () => this.#surface.destroy(),
@@ -133,22 +136,22 @@ export class InteractiveMap {
     select(this.#parts.surface).call(this.#zoom.transform, zoomIdentity);
   }
 
-  /** Moves close to `place`, and stays there when the window changes. Without a place, shows the whole map again. */
-  lookAt(place: Point | undefined): void {
-    if (place === undefined && this.#focus === undefined) return;
-    this.#focus = place;
+  /** Moves close to `target`, and stays there when the window changes. Without one, shows the whole map again. */
+  lookAt(target: Point | undefined): void {
+    if (target === undefined && this.#focus === undefined) return;
+    this.#focus = target;
     const { width, height } = this.#canvas;
-    const at = place && pixelAt(place, this.#homeFit(this.#model));
-    const near =
-      at &&
+    const point = target && pixelAt(target, this.#homeFit(this.#model));
+    const zoomed =
+      point &&
       zoomIdentity
         .translate(width / 2, height / 2)
         .scale(width < 600 ? CLOSE_UP.narrowZoom : CLOSE_UP.zoom)
-        .translate(-at.x, -at.y);
+        .translate(-point.x, -point.y);
     select(this.#parts.surface)
       .transition()
       .duration(this.#surface.isStill ? 0 : CLOSE_UP.milliseconds)
-      .call(this.#zoom.transform, near ?? zoomIdentity);
+      .call(this.#zoom.transform, zoomed ?? zoomIdentity);
   }
 
   chooseMiddle(): void {
@@ -170,9 +173,9 @@ export class InteractiveMap {
       if (isHeld) surface.setPointerCapture(event.pointerId);
     });
     listen("pointermove", (event) => {
-      const at = this.#offset(event);
-      if (isHeld) this.#hold(at);
-      else if (!this.#moves) this.#point(this.#itemAt(at, HIT_RADIUS_PX));
+      const point = this.#offset(event);
+      if (isHeld) this.#holdAt(point);
+      else if (!this.#isAnimating) this.#point(this.#itemAt(point, HIT_RADIUS_PX));
       surface.setAttribute("data-cross", isHeld ? "held" : this.#isOnCross(event) ? "near" : "");
     });
     const release = () => {
@@ -199,10 +202,10 @@ export class InteractiveMap {
     return true;
   }
 
-  #hold(at: Point): void {
+  #holdAt(point: Point): void {
     const { scene } = this.#parts;
     this.#point(undefined);
-    scene.store.setState({ dropped: { ...this.#placeAt(at), vector: undefined } });
+    scene.store.setState({ dropped: { ...this.#placeAt(point), vector: undefined } });
   }
 
   #isOnCross(event: MouseEvent): boolean {
@@ -244,23 +247,23 @@ export class InteractiveMap {
       const box = element.getBoundingClientRect();
       return { x: box.left - left, y: box.top - top, width: box.width, height: box.height };
     };
-    this.#taken = textsOver(surface)
+    this.#occupiedBoxes = textsOver(surface)
       .map(boxOf)
       .filter(
         (box) => box.width > 0 && box.x < width && box.x + box.width > 1 && box.y < height && box.y + box.height > 0,
       );
     const end = hintElement();
-    const words = end === null ? undefined : boxOf(end);
+    const textBox = end === null ? undefined : boxOf(end);
     this.#wordsEnd =
-      words && words.width > 0
-        ? { x: Math.max(0, words.x + words.width + 8), y: words.y + words.height / 2 }
+      textBox && textBox.width > 0
+        ? { x: Math.max(0, textBox.x + textBox.width + 8), y: textBox.y + textBox.height / 2 }
         : undefined;
     this.#home = undefined;
-    const whole = [
+    const extent = [
       [0, 0],
       [width, height],
     ] satisfies [[number, number], [number, number]];
-    this.#zoom.extent(whole).translateExtent(whole);
+    this.#zoom.extent(extent).translateExtent(extent);
     this.lookAt(this.#focus);
     scene.repaint();
   }
@@ -285,9 +288,9 @@ export class InteractiveMap {
     const { width, height } = this.#canvas;
     const { scene } = this.#parts;
     const { layouts } = model;
-    const isTold = selectLessonProgress(scene.services.store.getState()) !== undefined;
-    const [taken, reach, unit] = [this.#taken, this.#reachOf(model), this.#unit];
-    const fit = fitMapToWindow(model, { width, height, taken, reach, unit, isTold });
+    const isLesson = selectLessonProgress(scene.services.store.getState()) !== undefined;
+    const [taken, reach, unit] = [this.#occupiedBoxes, this.#reachOf(model), this.#unit];
+    const fit = fitMapToWindow(model, { width, height, taken, reach, unit, isTold: isLesson });
     // The small maps may already have been drawn with the former positions.
     if (model.layouts !== layouts) scene.repaint();
     return fit;
@@ -303,24 +306,24 @@ export class InteractiveMap {
   }
 
   /** The item that is nearest to a point of the window, of those that some replica has or should have. */
-  #itemAt(at: Point, reach: number): number | undefined {
+  #itemAt(point: Point, reach: number): number | undefined {
     const { model, store } = this.#parts.scene;
     if (!model.isLaidOut || model.size === 0) return undefined;
     const fit = this.#fit(model);
     const units = reach / Math.min(fit.scaleX, fit.scaleY);
-    return nearestShownItems(model, store.getState().large, this.#placeAt(at), 1, units)[0];
+    return nearestShownItems(model, store.getState().large, this.#placeAt(point), 1, units)[0];
   }
 
-  #chooseAt(at: Point, reach: number): void {
-    const position = this.#itemAt(at, reach);
+  #chooseAt(point: Point, reach: number): void {
+    const position = this.#itemAt(point, reach);
     if (position !== undefined) searchFromMap(this.#parts.scene, { kind: "item", position });
-    else if (this.#model.isLaidOut) this.#choosePlace(this.#placeAt(at));
+    else if (this.#model.isLaidOut) this.#choosePlace(this.#placeAt(point));
   }
 
-  #choosePlace(at: Point): void {
+  #choosePlace(point: Point): void {
     const { scene } = this.#parts;
-    const around = nearestShownItems(scene.model, scene.store.getState().large, at, HIGHLIGHT_COUNT);
-    if (around.length > 0) searchFromMap(scene, { kind: "place", around, at: { x: at.x, y: at.y } });
+    const around = nearestShownItems(scene.model, scene.store.getState().large, point, HIGHLIGHT_COUNT);
+    if (around.length > 0) searchFromMap(scene, { kind: "place", around, at: { x: point.x, y: point.y } });
   }
 
   #paint(model: MapModel): boolean {
@@ -336,25 +339,25 @@ export class InteractiveMap {
     // The colour dataset has no shaded areas, unless they show shards.
     const isBare = model.isOfColours && model.shards === undefined;
     const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * unit);
-    const isUnfinished = this.#canvas.paint(look.points(model), fit, this.#moves, reach);
+    const isUnfinished = this.#canvas.paint(look.points(model), fit, this.#isAnimating, reach);
     const titles = paintSpaces(context, model, fit);
-    const asked = look.asked(model);
+    const overlay = look.asked(model);
     const isHeld = dropped !== undefined && dropped.vector === undefined;
-    const cross = this.#cross.towards(asked?.cross, isHeld || this.#surface.isStill, model.layouts);
+    const cross = this.#cross.towards(overlay?.cross, isHeld || this.#surface.isStill, model.layouts);
     const crossAt = cross && pixelAt(cross, fit);
     const standings = model.standingsOf(large);
-    const named = { home, reach: this.#reachOf(model), taken: this.#taken, standings };
-    const names = this.#names.at(context, model, named, fit, isBare ? named.reach : reach);
+    const labelled = { home, reach: this.#reachOf(model), taken: this.#occupiedBoxes, standings };
+    const names = this.#names.at(context, model, labelled, fit, isBare ? labelled.reach : reach);
     paintOverlay(context, scene, look, {
       fit,
       cross: crossAt,
-      lit: asked?.lit ?? [],
+      lit: overlay?.lit ?? [],
       areas: names,
-      taken: [...this.#taken, ...titles],
-      wordsEnd: asked?.isOfWords === true && k === 1 ? this.#wordsEnd : undefined,
+      taken: [...this.#occupiedBoxes, ...titles],
+      wordsEnd: overlay?.isOfWords === true && k === 1 ? this.#wordsEnd : undefined,
     });
     // While the map moves, nobody reads the list. It is updated when the movement ends.
-    if (listed === "inSight" && !this.#moves) this.#lister.request();
+    if (listed === "inSight" && !this.#isAnimating) this.#lister.request();
     return isUnfinished || this.#cross.isMoving;
   }
 

@@ -31,9 +31,9 @@ export class MapLoader {
   #model: MapModel;
   #isLayingOut = false;
   /** No items are requested until this real time in milliseconds, as long as the same run is open. */
-  #rest = { until: 0, runId: -1 };
+  #cooldown = { until: 0, runId: -1 };
   readonly #end = new AbortController();
-  #arranging: AbortController | undefined;
+  #arrangeAbort: AbortController | undefined;
 
   constructor(services: AppServices, store: MapStore, onChange: (model: MapModel) => void) {
     this.#services = services;
@@ -42,8 +42,8 @@ export class MapLoader {
     this.#model = this.#newModel();
     this.#stopPolling = pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
-      ask: () => (this.#canAsk() ? this.#ask() : undefined),
-      onAnswer: (holdings) => void this.#take(holdings),
+      ask: () => (this.#canAsk() ? this.#fetchItems() : undefined),
+      onAnswer: (holdings) => void this.#applyItems(holdings),
       onProblem: (error) => this.#fail(error),
       onOutdated: reportOutdated,
     });
@@ -55,12 +55,12 @@ export class MapLoader {
 
   close(): void {
     this.#end.abort();
-    this.#arranging?.abort();
+    this.#arrangeAbort?.abort();
     this.#stopPolling();
   }
 
   cancelArranging(): void {
-    this.#arranging?.abort();
+    this.#arrangeAbort?.abort();
   }
 
   get #isClosed(): boolean {
@@ -73,11 +73,11 @@ export class MapLoader {
 
   #canAsk(): boolean {
     const { runId, config, failure } = this.#services.store.getState();
-    const isResting = runId === this.#rest.runId && performance.now() < this.#rest.until;
+    const isResting = runId === this.#cooldown.runId && performance.now() < this.#cooldown.until;
     return !isResting && !this.#isLayingOut && config !== undefined && failure === undefined;
   }
 
-  #ask(): Promise<Holdings | ShardedItems> {
+  #fetchItems(): Promise<Holdings | ShardedItems> {
     const { session, store } = this.#services;
     const state = store.getState();
     if (this.#model.isOfColours !== (state.config?.workload.dataset === "colours")) this.#model = this.#newModel();
@@ -85,14 +85,14 @@ export class MapLoader {
     return isShardOverview(state) ? session.ask("storeItems", known) : session.ask("holdings", known);
   }
 
-  async #take(holdings: Holdings | ShardedItems): Promise<void> {
+  async #applyItems(holdings: Holdings | ShardedItems): Promise<void> {
     const { runId } = this.#services.store.getState();
-    if ("shards" in holdings) this.#rest = { until: performance.now() + DELAY_PER_ITEM_MS * holdings.size, runId };
+    if ("shards" in holdings) this.#cooldown = { until: performance.now() + DELAY_PER_ITEM_MS * holdings.size, runId };
     this.#isLayingOut = true;
     try {
       this.#model.take(holdings);
       await this.#layOut();
-      this.#show();
+      this.#publish();
     } catch (error) {
       this.#fail(error);
     } finally {
@@ -109,23 +109,23 @@ export class MapLoader {
   async #layOut(): Promise<void> {
     const model = this.#model;
     if (model.isLaidOut || model.size === 0) return;
-    this.#arranging?.abort();
+    this.#arrangeAbort?.abort();
     // The result of an arrangement for the former run is no longer needed.
-    this.#arranging = undefined;
+    this.#arrangeAbort = undefined;
     this.#store.setState({ arrangement: { kind: "none" } });
     const embedding = this.#services.store.getState().config?.workload.embedding;
     const { placeOf, kept, all } = getProductPositions(embedding === "meaning" ? "meaning" : "letters");
-    const ofShop: PositionLookup = (_, { name }) => placeOf(name);
-    if (2 * model.knownIn(ofShop) > model.size) {
-      model.arrange(ofShop, all);
+    const byProductName: PositionLookup = (_, { name }) => placeOf(name);
+    if (2 * model.knownIn(byProductName) > model.size) {
+      model.arrange(byProductName, all);
       this.#store.setState({ arrangement: { kind: "there", kept } });
       return;
     }
-    const tell = (share: number) => {
+    const report = (share: number) => {
       if (!this.#isClosed) this.#store.setState({ stage: { kind: "laying", share, items: model.size } });
     };
-    tell(0);
-    const plane = await runPca(model.rows, model.dimension, tell, this.#end.signal);
+    report(0);
+    const plane = await runPca(model.rows, model.dimension, report, this.#end.signal);
     model.layOut(plane);
     if (model.size >= ARRANGEMENT_ITEM_RANGE.fewest && model.size <= ARRANGEMENT_ITEM_RANGE.most)
       void this.#arrange(model);
@@ -134,31 +134,31 @@ export class MapLoader {
   /** Computes an arrangement in which similar items are near each other, while the map shows the first positions. */
   async #arrange(model: MapModel): Promise<void> {
     const control = new AbortController();
-    this.#arranging = control;
+    this.#arrangeAbort = control;
     const ids = [...model.ids];
     const { signal } = control;
-    const tell = (arrangement: ArrangementStatus) => {
-      if (!this.#isClosed && this.#arranging === control) this.#store.setState({ arrangement });
+    const report = (arrangement: ArrangementStatus) => {
+      if (!this.#isClosed && this.#arrangeAbort === control) this.#store.setState({ arrangement });
     };
-    tell({ kind: "working", share: 0 });
+    report({ kind: "working", share: 0 });
     try {
-      const onProgress = (share: number) => tell({ kind: "working", share });
+      const onProgress = (share: number) => report({ kind: "working", share });
       const worker = new Worker(new URL("./placesWorker.ts", import.meta.url), { type: "module", name: "places" });
-      const order = { rows: model.rows.slice(), dimension: model.dimension };
-      const { places, kept } = await runWorkerTask<ArrangementResult>(worker, order, onProgress, signal);
-      const at = new Map(ids.map((id, position) => [id, position]));
+      const request = { rows: model.rows.slice(), dimension: model.dimension };
+      const { places, kept } = await runWorkerTask<ArrangementResult>(worker, request, onProgress, signal);
+      const positions = new Map(ids.map((id, position) => [id, position]));
       model.arrange((id) => {
-        const position = at.get(id);
+        const position = positions.get(id);
         return position === undefined ? undefined : [places[2 * position] ?? 0, places[2 * position + 1] ?? 0];
       }, places);
-      tell({ kind: "there", kept });
-      if (this.#model === model) this.#show();
+      report({ kind: "there", kept });
+      if (this.#model === model) this.#publish();
     } catch (error) {
-      tell(signal.aborted ? { kind: "cancelled" } : { kind: "failed", problem: errorMessage(error) });
+      report(signal.aborted ? { kind: "cancelled" } : { kind: "failed", problem: errorMessage(error) });
     }
   }
 
-  #show(): void {
+  #publish(): void {
     if (this.#isClosed) return;
     this.#store.setState({ stage: { kind: "shown" }, version: this.#model.version });
     this.#onChange(this.#model);

@@ -25,12 +25,12 @@ export class MapScene {
     this.#showChosenReplica();
     this.#feed = new MapLoader(services, store, () => this.repaint());
     this.#stops.push(
-      services.store.subscribe((now, before) => {
-        if (OBSERVED_STATE_KEYS.some((key) => now[key] !== before[key])) this.repaint();
-        if (now.replicas !== before.replicas || now.mapReplica !== before.mapReplica) this.#showChosenReplica();
+      services.store.subscribe((next, before) => {
+        if (OBSERVED_STATE_KEYS.some((key) => next[key] !== before[key])) this.repaint();
+        if (next.replicas !== before.replicas || next.mapReplica !== before.mapReplica) this.#showChosenReplica();
       }),
-      store.subscribe((now, before) => {
-        if (now.large !== before.large || now.listed !== before.listed || now.dropped !== before.dropped)
+      store.subscribe((next, before) => {
+        if (next.large !== before.large || next.listed !== before.listed || next.dropped !== before.dropped)
           this.repaint();
       }),
     );

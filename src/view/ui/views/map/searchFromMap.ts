@@ -13,27 +13,27 @@ export type MapSelection =
   | { readonly kind: "item"; readonly position: number }
   | { readonly kind: "place"; readonly around: readonly number[]; readonly at: Point };
 
-function buildQuery(model: MapModel, chosen: MapSelection): SearchQuery {
-  const asked = { text: "", problem: undefined };
-  if (chosen.kind === "item") {
-    const { position } = chosen;
+function buildQuery(model: MapModel, selection: MapSelection): SearchQuery {
+  const blank = { text: "", problem: undefined };
+  if (selection.kind === "item") {
+    const { position } = selection;
     const label = `similar to ${model.nameAt(position)}`;
-    return { ...asked, label, itemId: model.ids[position], vector: model.queryFor(position) };
+    return { ...blank, label, itemId: model.ids[position], vector: model.queryFor(position) };
   }
   const middle = new Float32Array(model.dimension);
-  for (const position of chosen.around) {
-    for (const [at, value] of model.queryFor(position).entries()) middle[at] = (middle[at] ?? 0) + value;
+  for (const position of selection.around) {
+    for (const [index, value] of model.queryFor(position).entries()) middle[index] = (middle[index] ?? 0) + value;
   }
   return {
-    ...asked,
-    label: `between ${formatList(chosen.around.map((position) => model.nameAt(position)))}`,
+    ...blank,
+    label: `between ${formatList(selection.around.map((position) => model.nameAt(position)))}`,
     itemId: undefined,
     vector: middle,
   };
 }
 
 /** Starts a search from the map, which shows its answer. An open search panel shows the details. */
-export function searchFromMap({ model, store: chosenIn, services }: MapScene, chosen: MapSelection): void {
+export function searchFromMap({ model, store: chosenIn, services }: MapScene, selection: MapSelection): void {
   const { store } = services;
   const state = store.getState();
   if (isShardOverview(state) && selectLessonProgress(state) !== undefined) {
@@ -42,8 +42,8 @@ export function searchFromMap({ model, store: chosenIn, services }: MapScene, ch
     state.notify("During a lesson, only the lesson’s clients can search.");
     return;
   }
-  const query = buildQuery(model, chosen);
-  const dropped = chosen.kind === "place" ? { ...chosen.at, vector: query.vector } : undefined;
+  const query = buildQuery(model, selection);
+  const dropped = selection.kind === "place" ? { ...selection.at, vector: query.vector } : undefined;
   chosenIn.setState({ dropped });
   state.searchFromMap(query);
 }

@@ -39,10 +39,10 @@ export function listExampleQueries(model: MapModel): readonly SearchQuery[] {
 export async function askForPairedSearch(
   session: ClusterSession,
   pair: ReplicaPair,
-  offered: readonly SearchQuery[],
+  candidates: readonly SearchQuery[],
   k: number,
 ): Promise<ShownSearch | undefined> {
-  const queries = offered.flatMap((query) => (query.vector ? { query, vector: query.vector } : []));
+  const queries = candidates.flatMap((query) => (query.vector ? { query, vector: query.vector } : []));
   if (queries.length === 0) return undefined;
   const vectors = queries.map(({ vector }) => vector);
   const search = await session.ask("pairedSearch", pair, vectors, k);
@@ -55,13 +55,13 @@ export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch |
   const scenario = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.scenario));
   const query = useView((state) => (scenario === undefined ? state.query : undefined));
   const scripted = useMemo(() => listScriptedSearches({ scenario }), [scenario]);
-  const offered = useMemo(() => (query ? [query] : scripted.map(searchCommandToQuery)), [query, scripted]);
+  const queries = useMemo(() => (query ? [query] : scripted.map(searchCommandToQuery)), [query, scripted]);
   const k = useView(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
-  const ask = useCallback(
-    (session: ClusterSession) => askForPairedSearch(session, pair, offered, k),
-    [pair, offered, k],
+  const fetchPair = useCallback(
+    (session: ClusterSession) => askForPairedSearch(session, pair, queries, k),
+    [pair, queries, k],
   );
-  const result = useRunQuery(ask, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
+  const result = useRunQuery(fetchPair, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
   // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
   const isRevealed = useView((state) => countVisibleSearches(state) > 0);
   const chosen = scenario && (isRevealed ? result.answer?.chosenQuery : EMPTY_QUERY);

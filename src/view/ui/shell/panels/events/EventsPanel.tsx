@@ -26,10 +26,10 @@ function Omitted({ left, which }: { readonly left: number; readonly which: "olde
 
 /** The line that marks the playhead among the events, while it is before the end of the run. */
 function PlayheadMarker() {
-  const now = useView((state) => formatClock(state.virtualNow));
+  const clock = useView((state) => formatClock(state.virtualNow));
   return (
     <li className="event-now inverts round strong small pad-y-1 pad-x-2" data-chosen="">
-      You are here, at {now}
+      You are here, at {clock}
     </li>
   );
 }
@@ -72,9 +72,9 @@ function Rows({ rows, fact }: RowsProps) {
   const firstPast = rows.findIndex((row) => !isLater(row));
   return (
     <ol className="rows gap-1 pad-y-2" aria-label="Events, newest first" ref={list}>
-      {rows.map((row, at) => (
+      {rows.map((row, index) => (
         <Fragment key={getRowBounds(row).first.sequence}>
-          {fact !== undefined && at === firstPast ? <PlayheadMarker /> : null}
+          {fact !== undefined && index === firstPast ? <PlayheadMarker /> : null}
           <Row row={row} context={context} isLater={isLater(row)} />
         </Fragment>
       ))}
@@ -90,7 +90,7 @@ export default function EventsPanel() {
   const { firstFault } = useView(selectClusterKindText);
   const fact = useSequenceAtPlayhead();
   const showsRoutineEvents = useView((state) => state.showsRoutineEvents);
-  const showRoutine = (shown: boolean) => store.getState().showRoutineEvents(shown);
+  const showRoutine = (isShown: boolean) => store.getState().showRoutineEvents(isShown);
   const lacksElections = useView((state) => state.lacksElections);
   const events = showsRoutineEvents ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
   const rows = buildFeedRows(events, { fact, lacksElections });

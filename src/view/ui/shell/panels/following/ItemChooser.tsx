@@ -27,12 +27,12 @@ function describeContent({ latest }: FollowedItem): string {
 
 export function ItemChooser({ label, item, list, problemId }: ItemChooserProps): ReactNode {
   const { store } = useServices();
-  const chosen = useView((state) => state.chosenItem ?? "");
+  const chosenId = useView((state) => state.chosenItem ?? "");
   const dataset = useView(selectDataset);
   const receipts = useView((state) => state.receipts);
   const losses = useView(useShallow(findLossTimes));
   const payload = item?.latest?.payload;
-  const names = new Map(list.items.map((one) => [one.id, one.payload.name]));
+  const names = new Map(list.items.map((entry) => [entry.id, entry.payload.name]));
   // The list lacks deleted and unacknowledged items.
   for (const { operation } of receipts)
     if (!names.has(operation.id))
@@ -40,7 +40,7 @@ export function ItemChooser({ label, item, list, problemId }: ItemChooserProps):
         operation.id,
         operation.kind === "put" ? operation.payload.name : (itemNames(dataset).get(operation.id) ?? operation.id),
       );
-  names.set(chosen, payload?.name ?? names.get(chosen) ?? chosen);
+  names.set(chosenId, payload?.name ?? names.get(chosenId) ?? chosenId);
   return (
     <>
       {payload === undefined ? null : <ProductImage payload={payload} />}
@@ -49,14 +49,14 @@ export function ItemChooser({ label, item, list, problemId }: ItemChooserProps):
           className="write-item bare wide block one-line ink strong"
           aria-label={label}
           aria-describedby={list.problem && problemId}
-          value={chosen}
+          value={chosenId}
           onChange={({ target }) => store.getState().chooseItem(target.value)}
           onPointerDown={list.refresh}
           onFocus={list.refresh}
         >
           {[...names].map(([id, name]) => (
             <option key={id} value={id}>
-              {losses.has(id) && id !== chosen ? `${name} (lost a write)` : name}
+              {losses.has(id) && id !== chosenId ? `${name} (lost a write)` : name}
             </option>
           ))}
         </select>

@@ -46,8 +46,8 @@ function ReplicaDetails({ text: { facts, tables } }: { readonly text: ReplicaTex
 export default function InspectorPanel({ target }: { readonly target: InspectionTarget }): ReactNode {
   const history = useView(({ runId, travelled }) => `${runId} ${travelled.branch}`);
   const query = useMemo(() => {
-    const read = createInspectionReader(target);
-    return async (session: ClusterSession) => ({ history, shown: target, inspection: await read(session) });
+    const readTarget = createInspectionReader(target);
+    return async (session: ClusterSession) => ({ history, shown: target, inspection: await readTarget(session) });
   }, [target, history]);
   const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
   const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);

@@ -12,9 +12,10 @@ export function ClientField(): ReactNode {
   const client = useView(selectSearchingClient);
   if (client === undefined) return null;
   const choose = (name: string): void =>
-    store
-      .getState()
-      .chooseSearchSource({ clientId: clients.find((one) => shownName(one) === name), replicaId: undefined });
+    store.getState().chooseSearchSource({
+      clientId: clients.find((candidate) => shownName(candidate) === name),
+      replicaId: undefined,
+    });
   return (
     <SelectField
       label="Searching client"

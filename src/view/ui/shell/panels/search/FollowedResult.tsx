@@ -24,7 +24,7 @@ export function FollowedRanks(): ReactNode {
   const name = useView(({ followed }) => followed?.latest?.payload.name);
   const comparison = useView((state) => state.comparison);
   const hasDroppedOut = comparison?.answers.some(
-    ({ alive, neighbours }) => alive && neighbours.every((one) => one.id !== id),
+    ({ alive, neighbours }) => alive && neighbours.every((neighbour) => neighbour.id !== id),
   );
   const query = useView(({ answeredQuery }) => (hasDroppedOut ? answeredQuery.vector : undefined));
   const { answer: longer } = useRunQuery(

@@ -25,17 +25,17 @@ export function PairOffer({ comparison }: { readonly comparison: SearchCompariso
     readonly pair: ReplicaPair | undefined;
   }>();
   const isMember = (id: ReplicaId): boolean => comparison.answers.some(({ replicaId }) => replicaId === id);
-  const kept = last?.subject === subject && last.pair?.every(isMember) ? last.pair : undefined;
+  const keptPair = last?.subject === subject && last.pair?.every(isMember) ? last.pair : undefined;
   if (last?.comparison !== comparison)
-    setLast({ comparison, subject, pair: findDisagreeingReplicas(comparison) ?? kept });
-  if (kept === undefined) return null;
-  const open = (): void => {
-    store.getState().openMapPair(kept);
+    setLast({ comparison, subject, pair: findDisagreeingReplicas(comparison) ?? keptPair });
+  if (keptPair === undefined) return null;
+  const openPair = (): void => {
+    store.getState().openMapPair(keptPair);
     if (isCramped) store.getState().closePanel();
   };
   return (
-    <LinkButton isTarget onPress={open}>
-      Compare {formatNames(kept)} side by side
+    <LinkButton isTarget onPress={openPair}>
+      Compare {formatNames(keptPair)} side by side
     </LinkButton>
   );
 }

@@ -33,11 +33,11 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
 }
 
 export default function RecentShardSearches() {
-  const served = useView(({ sharded }) => sharded?.served);
+  const counts = useView(({ sharded }) => sharded?.served);
   const answers = useView(({ sharded }) => sharded?.answers);
-  const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
-  if (served === undefined || answers === undefined) return null;
-  const { right, wrong, partial, none } = served;
+  const probeText = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  if (counts === undefined || answers === undefined) return null;
+  const { right, wrong, partial, none } = counts;
   const figures = [
     ["correct", right],
     ["wrong", wrong],
@@ -48,7 +48,7 @@ export default function RecentShardSearches() {
   return (
     <div className="rows gap-3">
       <h3>All searches so far</h3>
-      <p className="note">Each search queries {asked}, and the client sees the best results.</p>
+      <p className="note">Each search queries {probeText}, and the client sees the best results.</p>
       <SearchCounters figures={figures} />
       <h3>Recent searches</h3>
       {last.length === 0 ? (

@@ -38,14 +38,14 @@ export default function ResultPage(): ReactNode {
   const isOverview = useView(isShardOverview);
   // The other replicas' vectors could answer a lesson's question.
   const isAsking = useView((state) => hasOpenQuestion(state) && selectLessonProgress(state)?.step !== "answered");
-  const opened = useView(({ search }) => search.item);
-  const item = isAsking ? undefined : opened;
+  const openItem = useView(({ search }) => search.item);
+  const item = isAsking ? undefined : openItem;
   const hasFigure = useView(({ query }) => item !== undefined && query.vector !== undefined);
   const { answer, problem = list.problem } = useResultVectors(item);
   if (problem !== undefined || product === undefined) return <p className="quiet pad-y-2">{problem ?? "Loading…"}</p>;
   const explanation = answer && explainResult(answer.listing, answer.vectors);
-  const held = explanation?.held;
-  const exists = answer === undefined || (held ?? answer.vectors.latest) !== undefined;
+  const stored = explanation?.held;
+  const exists = answer === undefined || (stored ?? answer.vectors.latest) !== undefined;
   return (
     <>
       <div className="result-vectors column" data-figure={hasFigure ? "" : undefined}>
@@ -60,12 +60,12 @@ export default function ResultPage(): ReactNode {
         {explanation && <Explanation {...explanation.story} />}
         {isOverview ? (
           <>
-            <ProductSummary item={held ?? product} />
-            <ProductActions item={held ?? product} />
+            <ProductSummary item={stored ?? product} />
+            <ProductActions item={stored ?? product} />
           </>
         ) : (
           <>
-            <ProductDetails product={product} drawn={held} />
+            <ProductDetails product={product} drawn={stored} />
             <ProductChooser list={list} product={product} />
             <SearchStats />
           </>

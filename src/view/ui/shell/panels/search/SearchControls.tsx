@@ -11,8 +11,8 @@ function parseResultCount(text: string): number | undefined {
 function NeighbourCount() {
   const { store } = useServices();
   const k = useView((state) => state.searchK ?? state.config?.workload.k ?? 5);
-  const [typed, setTyped] = useState<string>();
-  const isWrong = typed !== undefined && parseResultCount(typed) === undefined;
+  const [draft, setTyped] = useState<string>();
+  const isWrong = draft !== undefined && parseResultCount(draft) === undefined;
   const type = (text: string) => {
     setTyped(text);
     const value = parseResultCount(text);
@@ -28,7 +28,7 @@ function NeighbourCount() {
         max={MAX_SEARCH_K}
         aria-label="Number of results, 1 to 50"
         aria-invalid={isWrong}
-        value={typed ?? String(k)}
+        value={draft ?? String(k)}
         onChange={({ target }) => type(target.value)}
         onBlur={() => setTyped(undefined)}
       />

@@ -131,13 +131,13 @@ function QueryPage(): ReactNode {
   const send = async (): Promise<void> => {
     if ((await field.current?.flush()) !== false) await sendSearch(services);
   };
-  const wanted = useView((state) => state.searchFocusRequests);
+  const focusRequests = useView((state) => state.searchFocusRequests);
   // A fulfilled request must not take the focus again when the field reappears.
   const clearRequest = (): void => store.getState().searchFieldFocused();
   return (
     <>
       <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>
-        <SearchField ref={field} id="search-form" wanted={wanted} showsLabel />
+        <SearchField ref={field} id="search-form" wanted={focusRequests} showsLabel />
       </div>
       <ItemQuery />
       <EmbedderNote />

@@ -33,7 +33,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
   const price = isShown ? formatProductValue(item.payload) : "";
   const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown, score };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
-  const open = (): void => store.getState().openResult(item);
+  const openResult = (): void => store.getState().openResult(item);
   const write = awaited && <AwaitedWrite version={awaited} />;
   const current = now === undefined ? "" : formatProductValue(now);
   if (mark === "outdated" && price !== "" && current !== "" && current !== price) {
@@ -45,14 +45,20 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
     );
     // The price does not explain another similarity. A lesson is about the price, and has no room for more.
     return (
-      <ResultRow {...row} isWrong value={hasOldVector && !isTaught && "old vector"} note={prices} onPress={open} />
+      <ResultRow
+        {...row}
+        isWrong
+        value={hasOldVector && !isTaught && "old vector"}
+        note={prices}
+        onPress={openResult}
+      />
     );
   }
   const note = getProductNote(product);
   const isWrong = mark !== undefined && mark !== "unconfirmed";
   const style = !isWrong ? "quiet" : mark === "lost" ? "lost strong" : "flagged";
   const correction = hasOldVector && isWrong ? `now ${formatSimilarity(trueScore)}` : "";
-  const words = note && (
+  const caption = note && (
     <>
       <span className={style}>{note.words}</span> {note.value ?? correction} {write}
     </>
@@ -63,8 +69,8 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
       current={isWrong ? now : undefined}
       isWrong={isWrong}
       value={price}
-      note={words}
-      onPress={open}
+      note={caption}
+      onPress={openResult}
     />
   );
 }
@@ -112,16 +118,16 @@ export function SearchPreview(): ReactNode {
   useReportViewReady(preview !== undefined);
   if (preview === undefined || comparison === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
   const { clientId, replicaId, isReplicaChosen, answer, mergedCount } = preview;
-  const chosen = isReplicaChosen || (answer !== undefined && mergedCount === undefined) ? replicaId : undefined;
+  const chosenId = isReplicaChosen || (answer !== undefined && mergedCount === undefined) ? replicaId : undefined;
   const choose = (next: ReplicaId | undefined): void => {
-    if (next !== chosen) services.store.getState().chooseSearchSource({ replicaId: next });
+    if (next !== chosenId) services.store.getState().chooseSearchSource({ replicaId: next });
   };
   const role = comparison.answers.length > MAX_TABS ? "group" : "tabpanel";
   return (
     <>
       <ReplicaTabs
         comparison={comparison}
-        chosen={chosen}
+        chosen={chosenId}
         hidesMarks={hidesMarks}
         panelId={panelId}
         onChoose={choose}

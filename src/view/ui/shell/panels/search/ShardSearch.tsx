@@ -59,16 +59,16 @@ function SentResults({ answer }: { readonly answer: MergedAnswer }): ReactNode {
     if (sent?.answer === undefined || sent.items !== undefined) return;
     const { number } = sent.answer;
     void notifyOnError(services, async () => {
-      const found = await services.session.ask("mergedItems", number);
-      if (found && services.store.getState().search.sent === sent)
-        services.store.getState().chooseSentSearch({ ...sent, items: found });
+      const merged = await services.session.ask("mergedItems", number);
+      if (merged && services.store.getState().search.sent === sent)
+        services.store.getState().chooseSentSearch({ ...sent, items: merged });
     });
   }, [services, sent]);
   return <MergedResults answer={answer} items={items} />;
 }
 
-function Sent({ sent }: { readonly sent: SentSearchState }): ReactNode {
-  const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
+function SentSearch({ sent }: { readonly sent: SentSearchState }): ReactNode {
+  const probeText = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const answer = useDisplayedSearch();
   return (
     <>
@@ -76,7 +76,7 @@ function Sent({ sent }: { readonly sent: SentSearchState }): ReactNode {
         <SourceLine label={`${answer?.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(sent.at)}:`}>
           {answer
             ? describeShardReplies(answer)
-            : `${shownName(sent.clientId)} asked ${asked}, and waits for the last reply or a timeout.`}
+            : `${shownName(sent.clientId)} asked ${probeText}, and waits for the last reply or a timeout.`}
         </SourceLine>
         {answer?.outcome === "whole" ? (
           <p className="only-read"> Result: {describeMergedAnswerQuality(answer)}.</p>
@@ -91,7 +91,7 @@ function Sent({ sent }: { readonly sent: SentSearchState }): ReactNode {
 export default function ShardSearch(): ReactNode {
   const showsOptions = useView((state) => state.search.page === "options");
   const sent = useView(selectSentQuery);
-  if (!showsOptions) return sent === undefined ? <Preview /> : <Sent sent={sent} />;
+  if (!showsOptions) return sent === undefined ? <Preview /> : <SentSearch sent={sent} />;
   return (
     <div className="rows gap-3 one-column pad-y-2">
       <ClientField />

@@ -15,10 +15,10 @@ import { SourceLine } from "./ResultRow.tsx";
 import type { ListedVectors } from "./result/useResultVectors.ts";
 
 function judgeCopy({ copies, latest }: ResultVectors, replicaId: ReplicaId): AnswerVerdict {
-  const held = copies.find((copy) => copy.replicaId === replicaId)?.held;
-  if (held === undefined) return { words: "none", tone: latest === undefined ? "neutral" : "warning" };
-  const isWrong = held.status !== "current" && held.status !== "unacknowledged";
-  return { words: formatSimilarity(held.score), tone: isWrong ? "warning" : "neutral" };
+  const stored = copies.find((copy) => copy.replicaId === replicaId)?.held;
+  if (stored === undefined) return { words: "none", tone: latest === undefined ? "neutral" : "warning" };
+  const isWrong = stored.status !== "current" && stored.status !== "unacknowledged";
+  return { words: formatSimilarity(stored.score), tone: isWrong ? "warning" : "neutral" };
 }
 
 export function VectorSource({
@@ -30,7 +30,7 @@ export function VectorSource({
   const isOverview = useView(isShardOverview);
   const comparison = useView((state) => state.comparison);
   const sentAt = useView(({ search }) => (listing.source === "sent" ? search.sent?.at : undefined));
-  const chosen = useView(({ search }) => search.replicaId ?? listing.replicaId);
+  const chosenId = useView(({ search }) => search.replicaId ?? listing.replicaId);
   const panelId = useId();
   if (isOverview || sentAt !== undefined || comparison === undefined) {
     const compare = (): void => {
@@ -54,7 +54,7 @@ export function VectorSource({
     <>
       <ReplicaTabs
         comparison={comparison}
-        chosen={chosen}
+        chosen={chosenId}
         hidesMarks={false}
         panelId={panelId}
         judge={(replicaId) => judgeCopy(vectors, replicaId)}

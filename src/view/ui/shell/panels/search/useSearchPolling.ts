@@ -28,8 +28,8 @@ async function search(
 ): Promise<SearchResults> {
   if (client === undefined) return { comparison: await session.ask("search", vector, k) };
   const { buildShardPreview } = await shardPreviewModule.load();
-  const compared = await session.ask("shardSearch", vector, k, client);
-  return { comparison: undefined, shardPreview: compared && buildShardPreview(compared) };
+  const comparison = await session.ask("shardSearch", vector, k, client);
+  return { comparison: undefined, shardPreview: comparison && buildShardPreview(comparison) };
 }
 
 function pollSearch(services: AppServices, vector: Float32Array, client: ClientId | undefined): () => void {

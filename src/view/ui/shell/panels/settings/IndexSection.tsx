@@ -39,12 +39,12 @@ interface IndexProps {
 function ReplicaChoice({ index }: IndexProps) {
   const services = useServices();
   const present = useReplicaIds();
-  const chosen = indexedReplicas(index, present);
+  const indexed = indexedReplicas(index, present);
   return (
     <fieldset className="line wrap">
       <legend className="small quiet">Indexed replicas</legend>
       {present.map((id) => {
-        const isOn = chosen.includes(id);
+        const isOn = indexed.includes(id);
         const next = toggleIndexedReplica(index, id, present);
         return (
           <Button
@@ -83,9 +83,9 @@ function formatLayers({ alive, index }: ReplicaIndexReport): string {
 function describeAgreement({ converged, queries }: IndexReport): string {
   if (converged === undefined) return "No two replicas hold the same items right now.";
   const names = converged.replicas.map(shownName).join(", ");
-  const many = converged.differing.length;
-  if (many === 0) return `${names} hold the same items and return the same results.`;
-  return `${names} hold the same items but return different results for ${many} of ${queries} queries.`;
+  const count = converged.differing.length;
+  if (count === 0) return `${names} hold the same items and return the same results.`;
+  return `${names} hold the same items but return different results for ${count} of ${queries} queries.`;
 }
 
 /** The announcement for screen readers: a few fixed words, so that only a changed result is announced. */
@@ -100,11 +100,11 @@ function Agreement({ report }: { readonly report: IndexReport }) {
   const { converged, k } = report;
   const sentence = describeAgreement(report);
   if (converged === undefined || converged.differing.length === 0) return <p className="note">{sentence}</p>;
-  const ask = ({ id, payload, vector }: DivergentQuery, byKey: boolean) => {
+  const runSearch = ({ id, payload, vector }: DivergentQuery, isKeyboard: boolean) => {
     store.getState().chooseResultCount(k);
     store.getState().chooseQuery(createVectorQuery({ id, payload, values: vector }));
     // The search field gets the focus only after a key press. After a click, a phone would open its keyboard.
-    if (byKey) void openSearch({ store });
+    if (isKeyboard) void openSearch({ store });
     else store.getState().showSearch();
   };
   return (
@@ -117,7 +117,7 @@ function Agreement({ report }: { readonly report: IndexReport }) {
               type="button"
               className="link-button target"
               title="Search all replicas"
-              onClick={({ detail }) => ask(question, detail === 0)}
+              onClick={({ detail }) => runSearch(question, detail === 0)}
             >
               {question.payload.name}
             </button>

@@ -41,14 +41,14 @@ function useEnds(config: RunConfig) {
   const selection = useView((state) => state.selection);
   const [chosen, setChosen] = useState<Ends>({});
   const selected = selection?.kind === "link" ? selection : undefined;
-  const known = (address: Address | undefined) => addresses.find((other) => other === address);
-  const from = known(chosen.from) ?? known(selected?.from) ?? addresses[0];
-  const to = known(chosen.to) ?? known(selected?.to) ?? addresses.find((address) => address !== from);
+  const findAddress = (address: Address | undefined) => addresses.find((entry) => entry === address);
+  const from = findAddress(chosen.from) ?? findAddress(selected?.from) ?? addresses[0];
+  const to = findAddress(chosen.to) ?? findAddress(selected?.to) ?? addresses.find((address) => address !== from);
   return { addresses, from, to, choose: setChosen };
 }
 
 /** Unfolds this section and focuses it when the user opens a link's settings from the stage. */
-function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose: (ends: Ends) => void): void {
+function useRevealRequestedLink(ref: RefObject<HTMLDivElement | null>, choose: (ends: Ends) => void): void {
   const { store } = useServices();
   const isWanted = useView((state) => state.shouldFocusLink);
   const [openSections, setOpenSections] = useOpenSections();
@@ -59,10 +59,10 @@ function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose:
       return;
     }
     choose({});
-    place.current?.closest("section")?.scrollIntoView({ block: "start" });
-    place.current?.querySelector("select")?.focus({ preventScroll: true });
+    ref.current?.closest("section")?.scrollIntoView({ block: "start" });
+    ref.current?.querySelector("select")?.focus({ preventScroll: true });
     store.getState().linkSettingsFocused();
-  }, [isWanted, place, choose, store, openSections, setOpenSections]);
+  }, [isWanted, ref, choose, store, openSections, setOpenSections]);
 }
 
 interface LinkActionsProps {
@@ -101,27 +101,27 @@ function LinkActions({ network, from, to }: LinkActionsProps) {
 }
 
 export function LinkSection({ config }: { readonly config: RunConfig }) {
-  const place = useRef<HTMLDivElement>(null);
+  const ref = useRef<HTMLDivElement>(null);
   const { addresses, from, to, choose } = useEnds(config);
   const distantReplicas = useView(({ replicas }) => replicas.filter(({ conditions }) => conditions.distance).length);
-  useRevealRequestedLink(place, choose);
+  useRevealRequestedLink(ref, choose);
   if (from === undefined || to === undefined) return null;
   const choices = addresses.map(shownName);
-  const named = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
+  const findByName = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
   return (
     <SettingsSection title={TITLE} summary={summarizeLinks(config.network, distantReplicas)}>
-      <div className="line" ref={place}>
+      <div className="line" ref={ref}>
         <SelectField
           label="From"
           value={shownName(from)}
           choices={choices}
-          onChoose={(name) => choose({ from: named(name), to })}
+          onChoose={(name) => choose({ from: findByName(name), to })}
         />
         <SelectField
           label="To"
           value={shownName(to)}
           choices={choices}
-          onChoose={(name) => choose({ from, to: named(name) })}
+          onChoose={(name) => choose({ from, to: findByName(name) })}
         />
       </div>
       {from === to ? (

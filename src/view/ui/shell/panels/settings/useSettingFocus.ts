@@ -5,13 +5,13 @@ import { useOpenSections } from "./useOpenSections.ts";
 /** Returns a ref for the settings panel. Unfolds and focuses the field or section that the command palette asks for. */
 export function useSettingFocus(): RefObject<HTMLDivElement | null> {
   const { store } = useServices();
-  const wanted = useView((state) => state.settingToFocus?.toLowerCase());
+  const setting = useView((state) => state.settingToFocus?.toLowerCase());
   const [openSections, setOpenSections] = useOpenSections();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (wanted === undefined) return;
+    if (setting === undefined) return;
     const labels = [...(panel.current?.querySelectorAll<HTMLElement>("label, .settings-title") ?? [])];
-    const label = labels.find(({ textContent }) => textContent.toLowerCase() === wanted);
+    const label = labels.find(({ textContent }) => textContent.toLowerCase() === setting);
     const title = label?.closest("section")?.getAttribute("data-section");
     if (title && !openSections[title]) {
       // A hidden field cannot take the focus. This effect runs again once the section is open.
@@ -25,6 +25,6 @@ export function useSettingFocus(): RefObject<HTMLDivElement | null> {
     control?.focus({ preventScroll: true });
     if (control instanceof HTMLInputElement) control.select();
     control?.scrollIntoView({ block: isField ? "center" : "start" });
-  }, [store, wanted, openSections, setOpenSections]);
+  }, [store, setting, openSections, setOpenSections]);
   return panel;
 }

@@ -25,10 +25,10 @@ const FAULT_ICONS = {
 
 type MachineFault = keyof typeof FAULT_ICONS;
 
-function findFault({ isUp, isPaused, slowFactor }: MachineSummary, isCutOff: boolean): MachineFault | undefined {
+function findFault({ isUp, isPaused, slowFactor }: MachineSummary, isIsolated: boolean): MachineFault | undefined {
   if (!isUp) return "down";
   if (isPaused) return "paused";
-  if (isCutOff) return "isolated";
+  if (isIsolated) return "isolated";
   return slowFactor > 1 ? "slow" : undefined;
 }
 
@@ -82,41 +82,43 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, pr
   const { store } = useServices();
   const isHealable = useView(({ cuts }) => cuts.length > 0);
   const isSpare = useView(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
-  const left = useView(({ sharded, virtualNow }) =>
-    secondsUntilRepair(sharded?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
+  const secondsLeft = useView(({ sharded, virtualNow }) =>
+    secondsUntilRepair(sharded?.missing.filter((replica) => replica.machine === machine.id) ?? [], virtualNow),
   );
   // Beside the controller's countdown, a bare number would be mistaken for the time until failover.
   const showsLeft = useView(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
   const member = useView(({ sharded }) => findMemberRole(findGroup(sharded?.shards[0]), machine.id));
   const roleLabels = useView(({ sharded }) => getRoleLabels(sharded?.shards[0]));
   const name = machineName(machine.id);
-  const fate = previewedChange !== undefined && "machine" in previewedChange ? previewedChange : undefined;
-  const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
-  const isSupposed = fate?.machine === machine.id;
-  const trouble = isDying ? "dies" : (findFault(machine, isCutOff) ?? (left === undefined ? undefined : "silent"));
-  const state = isSupposed ? `if it ${fate.what}` : describeState(machine);
+  const change = previewedChange !== undefined && "machine" in previewedChange ? previewedChange : undefined;
+  const isChoice = change !== undefined && change.machine !== machine.id && machine.isUp && machine.shards.length > 0;
+  const isPreviewed = change?.machine === machine.id;
+  const trouble = isDying
+    ? "dies"
+    : (findFault(machine, isCutOff) ?? (secondsLeft === undefined ? undefined : "silent"));
+  const state = isPreviewed ? `if it ${change.what}` : describeState(machine);
   // Narrow tables may drop this label, since the column outline or the leader's ring shows the same thing.
-  const isSeen = isSupposed || state.startsWith("leads");
+  const isSeen = isPreviewed || state.startsWith("leads");
   return (
     <HeaderMenuButton
       className="shards-machine wide to-middle unbroken"
       data-machine={machine.id}
       name={name}
-      entriesIn={(now) =>
-        buildMachineMenu(machine, { isHealable, canLeave: isSpare, warning: rollingRestartWarning(now) })
+      entriesIn={(frame) =>
+        buildMachineMenu(machine, { isHealable, canLeave: isSpare, warning: rollingRestartWarning(frame) })
       }
-      onChoose={isChoice ? () => store.getState().previewChange({ ...fate, machine: machine.id }) : undefined}
+      onChoose={isChoice ? () => store.getState().previewChange({ ...change, machine: machine.id }) : undefined}
     >
       <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>
         {name}
         {member && <MemberMark member={member} />}
       </strong>{" "}
-      {trouble === undefined || isSupposed ? (
-        <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-space" : "block"}`}>
+      {trouble === undefined || isPreviewed ? (
+        <span className={`shards-line ${isPreviewed ? "strong" : "quiet"} ${isSeen ? "if-space" : "block"}`}>
           {state}
         </span>
       ) : (
-        <FaultTag trouble={trouble} left={showsLeft ? left : undefined} />
+        <FaultTag trouble={trouble} left={showsLeft ? secondsLeft : undefined} />
       )}
       {member && <span className="only-read">, {roleLabels[member]}</span>}
       {square === undefined ? null : <MachineQueue machine={machine} size={square} />}

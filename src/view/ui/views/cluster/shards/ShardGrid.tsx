@@ -61,16 +61,16 @@ function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
   };
   const [names, step] = keys[event.key] ?? [];
   if (names === undefined || step === undefined) return;
-  const all = [...currentTarget.querySelectorAll<HTMLElement>(names)];
-  const at = all.findIndex((one) => one.matches(":focus"));
+  const elements = [...currentTarget.querySelectorAll<HTMLElement>(names)];
+  const index = elements.findIndex((element) => element.matches(":focus"));
   event.preventDefault();
-  all[at < 0 ? 0 : (at + step + all.length) % all.length]?.focus();
+  elements[index < 0 ? 0 : (index + step + elements.length) % elements.length]?.focus();
 }
 
 /** Partitions the network between two columns. Keyboard users press P for the partition dialog instead. */
 function PartitionHandle({ after }: { readonly after: MachineId }) {
   const services = useServices();
-  const cut = () => {
+  const isolate = () => {
     const { sharded, clients } = services.store.getState();
     if (sharded === undefined) return;
     const ids = sharded.machines.map(({ id }) => id);
@@ -88,7 +88,7 @@ function PartitionHandle({ after }: { readonly after: MachineId }) {
       tabIndex={-1}
       aria-hidden="true"
       title="Partition the network here"
-      onClick={cut}
+      onClick={isolate}
     />
   );
 }
@@ -103,12 +103,12 @@ function useMessages(field: React.RefObject<HTMLElement | null>, isThere: boolea
 }
 
 /** Keeps the events since the last command, so that their replicas stay marked until the next command. */
-function sinceLastCommand<News extends { readonly at: number }>(
+function sinceLastCommand<Entry extends { readonly at: number }>(
   { commands }: ShardedClusterFrame,
-  news: readonly News[],
+  entries: readonly Entry[],
 ) {
   const since = commands.at(-1)?.at ?? 0;
-  return news.filter(({ at }) => at > since);
+  return entries.filter(({ at }) => at > since);
 }
 
 /** A column to the right of the machines, with one cell per shard or one that spans all rows. */
@@ -117,11 +117,11 @@ type SideColumn = { readonly name: string; readonly head: ReactNode } & (
   | { readonly whole: ReactNode }
 );
 
-function titled(title: ReactNode, more = ""): ReactNode {
+function renderTitle(title: ReactNode, detail = ""): ReactNode {
   return (
     <>
-      <strong className={more === "" ? "two-lines" : "one-line block"}>{title}</strong>{" "}
-      <span className="quiet">{more}</span>
+      <strong className={detail === "" ? "two-lines" : "one-line block"}>{title}</strong>{" "}
+      <span className="quiet">{detail}</span>
     </>
   );
 }
@@ -132,7 +132,7 @@ function buildFailureColumn(
 ): SideColumn {
   const cell = (shard: number) => <ShardImpactLabel fate={fates[shard]} outlook={repairs?.outlooks[shard]} />;
   const dies = zone === undefined ? `${formatList(machines.map(machineName))} fails` : `zone ${zone} fails`;
-  return { name: "death", head: titled(`If ${dies}`), cell };
+  return { name: "death", head: renderTitle(`If ${dies}`), cell };
 }
 
 function buildMovesColumn({ config }: ShardedClusterFrame, plan: RebalancePlan): SideColumn {
@@ -142,15 +142,15 @@ function buildMovesColumn({ config }: ShardedClusterFrame, plan: RebalancePlan):
       How much<span className="shards-more"> moves</span>?
     </>
   );
-  return { name: "plan", head: titled(question, `of ${plan.copies} replicas`), whole };
+  return { name: "plan", head: renderTitle(question, `of ${plan.copies} replicas`), whole };
 }
 
-function buildThroughputColumn({ shards }: ShardedClusterFrame, asked: number): SideColumn {
-  const saved = shards.reduce((sum, { savedLately }) => sum + savedLately, 0);
+function buildThroughputColumn({ shards }: ShardedClusterFrame, offeredRate: number): SideColumn {
+  const writeCount = shards.reduce((sum, { savedLately }) => sum + savedLately, 0);
   return {
     name: "saves",
-    head: titled("Writes", "per second"),
-    whole: <WriteThroughputBars asked={asked} saved={saved} />,
+    head: renderTitle("Writes", "per second"),
+    whole: <WriteThroughputBars asked={offeredRate} saved={writeCount} />,
   };
 }
 
@@ -158,9 +158,12 @@ function buildThroughputColumn({ shards }: ShardedClusterFrame, asked: number): 
 function buildSearchColumns(
   { shards }: ShardedClusterFrame,
   before?: MergedAnswer,
-  now?: MergedAnswer,
+  current?: MergedAnswer,
 ): readonly SideColumn[] {
-  const longest = Math.max(1, ...[before, now].map((one) => (one === undefined ? 0 : one.endedAt - one.askedAt)));
+  const longest = Math.max(
+    1,
+    ...[before, current].map((entry) => (entry === undefined ? 0 : entry.endedAt - entry.askedAt)),
+  );
   const column = (name: string, answer: MergedAnswer | undefined): SideColumn => ({
     name,
     head:
@@ -180,14 +183,14 @@ function buildSearchColumns(
         />
       ),
   });
-  return before === undefined ? [column("Now", now)] : [column("Before", before), column("Now", now)];
+  return before === undefined ? [column("Now", current)] : [column("Before", before), column("Now", current)];
 }
 
-function renderSideCell(aside: SideColumn, shard: number, rows: number): ReactNode {
-  if ("whole" in aside && shard > 0) return null;
+function renderSideCell(column: SideColumn, shard: number, rows: number): ReactNode {
+  if ("whole" in column && shard > 0) return null;
   return (
-    <td key={aside.name} className="shards-aside" rowSpan={"whole" in aside ? rows : undefined}>
-      {"whole" in aside ? aside.whole : aside.cell(shard)}
+    <td key={column.name} className="shards-aside" rowSpan={"whole" in column ? rows : undefined}>
+      {"whole" in column ? column.whole : column.cell(shard)}
     </td>
   );
 }
@@ -206,7 +209,7 @@ export default function ShardGrid() {
   const field = useRef<HTMLElement>(null);
   const table = useRef<HTMLTableElement>(null);
   useRovingTabIndex(table);
-  const [foot, footHeight] = useFooterHeight();
+  const [footerRef, footHeight] = useFooterHeight();
   const plan = sharded && config && planRebalance(sharded, config, previewedChange);
   const rows = sharded?.shards.length ?? 0;
   const columns = (sharded?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
@@ -222,31 +225,32 @@ export default function ShardGrid() {
     [sharded, config, shops, previewedChange],
   );
   if (sharded === undefined || config === undefined) return null;
-  const standing = summarizeMachines(sharded);
-  const machines = [...standing.map(({ id }) => id), ...(plan?.joins === true ? [plan.machine] : [])];
+  const summaries = summarizeMachines(sharded);
+  const machines = [...summaries.map(({ id }) => id), ...(plan?.joins === true ? [plan.machine] : [])];
   const moves = plan?.moves ?? (isHidden ? [] : sharded.moves);
   const isPreviewing = death !== undefined || plan !== undefined;
-  const showsWork = standing.some(({ busy }) => busy > 0);
+  const showsWork = summaries.some(({ busy }) => busy > 0);
   const troubles = isHidden ? undefined : diagnoseShards(sharded, config.cluster, shops);
-  const moved = isHidden || hidesMoved || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
-  const heals = healingTime({ ...config, shards: sharded.config }) !== undefined;
+  const recentMoves =
+    isHidden || hidesMoved || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
+  const hasRepair = healingTime({ ...config, shards: sharded.config }) !== undefined;
   const repairs = death && predictRepairs(sharded, config, death.machines);
-  const kept = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : sharded.missing);
+  const reserved = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : sharded.missing);
   const rebuilt = isHidden || isPreviewing ? [] : sinceLastCommand(sharded, sharded.rebuilt);
-  const marked = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
+  const markedIds = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
   const hasSecond = death !== undefined && death.zone === undefined;
   const { lastLacking } = sharded;
   const before = hasTwoSearches && !isPreviewing && lastLacking?.number !== answer?.number ? lastLacking : undefined;
   // During a question about the next search, hide the latest search, which could be mistaken for the answer.
-  const now = isPreviewing || (isHidden && before !== undefined) ? undefined : answer;
+  const current = isPreviewing || (isHidden && before !== undefined) ? undefined : answer;
   const { writesPerSecond, searchesPerSecond } = config.workload;
-  const onlySaves = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
+  const isWriteOnly = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
   const single = (death && buildFailureColumn(death, repairs)) ?? (plan && buildMovesColumn(sharded, plan));
   const asides = single
     ? [single]
-    : onlySaves
+    : isWriteOnly
       ? [buildThroughputColumn(sharded, writesPerSecond)]
-      : buildSearchColumns(sharded, before, now);
+      : buildSearchColumns(sharded, before, current);
   const controller = summarizeController(sharded);
   const sides = findPartitionSides(sharded);
   const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
@@ -279,16 +283,16 @@ export default function ShardGrid() {
           )}
           <tr>
             <td />
-            {standing.map((machine, at) => {
+            {summaries.map((machine, index) => {
               const { id, isUp } = machine;
-              const next = standing[at + 1]?.id;
+              const next = summaries[index + 1]?.id;
               return (
                 <th
                   key={id}
                   scope="col"
                   className="shards-column"
                   data-down={isUp ? undefined : ""}
-                  data-supposed={marked.includes(id) ? "" : undefined}
+                  data-supposed={markedIds.includes(id) ? "" : undefined}
                   data-looked={lookedAt(id)}
                   data-wall={next !== undefined && sideOf(id) !== sideOf(next) ? "" : undefined}
                 >
@@ -326,23 +330,23 @@ export default function ShardGrid() {
               shard={shard}
               frame={frame}
               machines={machines}
-              answer={now}
+              answer={current}
               trouble={troubles?.[shard]}
               supposedDead={death?.machines ?? []}
               isPlanned={plan !== undefined}
               moves={moves.filter((move) => move.shard === shard)}
               healing={
-                heals
+                hasRepair
                   ? {
-                      rebuild: sharded.rebuilds.find((one) => one.shard === shard),
-                      kept: kept.flatMap((one) => (one.shard === shard ? (one.to ?? []) : [])),
-                      fresh: rebuilt.filter((one) => one.shard === shard).map(({ copy }) => copy),
+                      rebuild: sharded.rebuilds.find((rebuild) => rebuild.shard === shard),
+                      kept: reserved.flatMap((copy) => (copy.shard === shard ? (copy.to ?? []) : [])),
+                      fresh: rebuilt.filter((event) => event.shard === shard).map(({ copy }) => copy),
                     }
                   : undefined
               }
-              moved={moved.filter((move) => move.shard === shard)}
+              moved={recentMoves.filter((move) => move.shard === shard)}
             >
-              {asides.map((aside) => renderSideCell(aside, shard, rows))}
+              {asides.map((column) => renderSideCell(column, shard, rows))}
             </ShardRow>
           ))}
         </tbody>
@@ -353,13 +357,13 @@ export default function ShardGrid() {
         )}
       </table>
       <GridFooter
-        ref={foot}
+        ref={footerRef}
         sharded={sharded}
         previewedChange={isPreviewing ? previewedChange?.what : undefined}
-        answers={[before ?? [], now ?? []].flat()}
+        answers={[before ?? [], current ?? []].flat()}
         isCompared={before !== undefined}
-        hasNewCopies={kept.some(({ to }) => to !== undefined)}
-        hasMoved={moved.length > 0}
+        hasNewCopies={reserved.some(({ to }) => to !== undefined)}
+        hasMoved={recentMoves.length > 0}
       />
     </section>
   );

@@ -24,16 +24,16 @@ interface BracketProps extends ZoneProps {
  */
 function Bracket({ sharded, previewedChange, zone, isNarrow }: BracketProps) {
   const services = useServices();
-  const isSupposed = previewedChange?.what === "dark" && previewedChange.zone === zone;
+  const isPreviewed = previewedChange?.what === "dark" && previewedChange.zone === zone;
   const isChoice =
-    previewedChange?.what === "dark" && !isSupposed && getRunningMachinesInZone(sharded, zone).length > 0;
+    previewedChange?.what === "dark" && !isPreviewed && getRunningMachinesInZone(sharded, zone).length > 0;
   const choose = () => services.store.getState().previewChange({ what: "dark", zone });
   return (
     <HeaderMenuButton
-      className={`shards-zone wide to-middle one-line ${isSupposed ? "bold" : "strong"}`}
+      className={`shards-zone wide to-middle one-line ${isPreviewed ? "bold" : "strong"}`}
       aria-label={`Zone ${zone}`}
       name={`zone ${zone}`}
-      entriesIn={(now) => buildZoneMenu(now, zone)}
+      entriesIn={(frame) => buildZoneMenu(frame, zone)}
       onChoose={isChoice ? choose : undefined}
     >
       {zone.length > 2 || isNarrow ? zone : `zone ${zone}`}
@@ -56,8 +56,8 @@ export function ZoneRow({ config, machines, asides, ...bracket }: ZoneRowProps) 
   return (
     <tr className="shards-zones">
       <td />
-      {starts.map(({ zone, at }, place) => (
-        <th key={machines[at]} scope="col" colSpan={(starts[place + 1]?.at ?? names.length) - at}>
+      {starts.map(({ zone, at }, position) => (
+        <th key={machines[at]} scope="col" colSpan={(starts[position + 1]?.at ?? names.length) - at}>
           <Bracket {...bracket} zone={zone} isNarrow={names[at + 1] !== zone} />
         </th>
       ))}

@@ -28,9 +28,9 @@ import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/r
  */
 export function createWhatIfAction(previewedChange: HypotheticalChange | undefined): (services: AppServices) => void {
   return ({ store }) => {
-    const held = getCompareBlockedReason(store.getState());
-    if (held === undefined) store.getState().previewChange(previewedChange);
-    else store.getState().notify(held);
+    const blockReason = getCompareBlockedReason(store.getState());
+    if (blockReason === undefined) store.getState().previewChange(previewedChange);
+    else store.getState().notify(blockReason);
   };
 }
 
@@ -53,9 +53,9 @@ export function rollingRestartWarning(
     return `The controller ${describeControllerFault(controller.fault)}. The restart may have to wait for it.`;
   if (batches.some((batch) => wouldLoseQuorum(sharded, batch)))
     return "Some shards will stop accepting writes during a restart.";
-  const cutOff = findPartitionSides(sharded).slice(1).flat();
-  const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || cutOff.includes(id);
-  const isRisky = summarizeMachines(sharded).some((one) => one.shards.length > 0 && isAway(one));
+  const isolated = findPartitionSides(sharded).slice(1).flat();
+  const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || isolated.includes(id);
+  const isRisky = summarizeMachines(sharded).some((machine) => machine.shards.length > 0 && isAway(machine));
   return isRisky ? "A machine is unavailable. The restart may have to wait for it." : undefined;
 }
 
@@ -76,23 +76,23 @@ export function buildMachineMenu(
   { id, isUp, isPaused, shards }: MachineSummary,
   { isHealable, canLeave, warning }: MenuContext,
 ): readonly MenuGroup[] {
-  const giving = (entry: string, name: string, kind: "crash" | "restart" | "resume" | "isolate"): MenuEntry => {
+  const faultEntries = (entry: string, name: string, kind: "crash" | "restart" | "resume" | "isolate"): MenuEntry => {
     return { id: entry, name, perform: createCommandAction([{ kind, replicaId: id }]) };
   };
-  const pausing: MenuEntry = isPaused
-    ? giving("resume", "Resume", "resume")
+  const pauseEntry: MenuEntry = isPaused
+    ? faultEntries("resume", "Resume", "resume")
     : { id: "pause", name: "Pause", choices: pauseEntries(id) };
   // Corruption affects a single replica, so it is offered only in the single-shard view.
   const disk = diskEntries(id).filter((entry) => entry.id !== "corrupt");
-  const leaving: MenuEntry = {
+  const leaveEntry: MenuEntry = {
     id: "leaves",
     name: "What if it leaves?",
     perform: createWhatIfAction({ what: "leaves", machine: id }),
   };
   return [
     [
-      isUp ? commandMenuEntry("kill", "Kill", createKillCommand(id)) : giving("restart", "Restart", "restart"),
-      giving("isolate", "Isolate", "isolate"),
+      isUp ? commandMenuEntry("kill", "Kill", createKillCommand(id)) : faultEntries("restart", "Restart", "restart"),
+      faultEntries("isolate", "Isolate", "isolate"),
       ...(isHealable
         ? [{ id: "heal", name: "Heal the network", key: "H", perform: createCommandAction([{ kind: "heal" }]) }]
         : []),
@@ -102,9 +102,9 @@ export function buildMachineMenu(
         id: "process",
         name: "Process",
         choices: [
-          ...(isUp ? [pausing] : []),
+          ...(isUp ? [pauseEntry] : []),
           { id: "slow", name: "Speed", choices: slowEntries(id) },
-          ...(isUp ? [giving("power", "Power off", "crash")] : []),
+          ...(isUp ? [faultEntries("power", "Power off", "crash")] : []),
         ],
       },
       { id: "disk", name: "Disk", choices: disk },
@@ -117,28 +117,30 @@ export function buildMachineMenu(
         note: warning,
         perform: (services) => createCommandAction([planRestart(services)])(services),
       },
-      ...((isUp || shards.length === 0) && canLeave ? [leaving] : []),
+      ...((isUp || shards.length === 0) && canLeave ? [leaveEntry] : []),
     ],
   ];
 }
 
 /** Each entry is a single undo step, however many machines it affects. */
 export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): readonly MenuGroup[] {
-  const entry = (id: string, name: string, [first, ...more]: readonly Command[]): readonly MenuEntry[] =>
+  const entry = (id: string, name: string, [first, ...rest]: readonly Command[]): readonly MenuEntry[] =>
     first === undefined
       ? []
       : [
           {
             id,
             name,
-            perform: (services) => performStoryAction(services, { kind: "give", commands: [first, ...more] }),
+            perform: (services) => performStoryAction(services, { kind: "give", commands: [first, ...rest] }),
           },
         ];
-  const all = getMachinesInZone(sharded, zone).map(({ id }) => id);
-  const up = getRunningMachinesInZone(sharded, zone);
+  const machineIds = getMachinesInZone(sharded, zone).map(({ id }) => id);
+  const running = getRunningMachinesInZone(sharded, zone);
   const members = listOwnMembers(summarizeController(sharded)?.group).filter((member) => member.zone === zone);
-  const kills: Command[] = up.map((replicaId) => ({ kind: "crash", replicaId }));
-  const restarts: Command[] = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }));
+  const kills: Command[] = running.map((replicaId) => ({ kind: "crash", replicaId }));
+  const restarts: Command[] = machineIds
+    .filter((id) => !running.includes(id))
+    .map((replicaId) => ({ kind: "restart", replicaId }));
   for (const { ownStatus, number: member } of members) {
     if (ownStatus === "down") restarts.push({ kind: "restartController", member });
     else kills.push({ kind: "crashController", member });
@@ -149,7 +151,7 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
       ...entry("kill", "Power off its machines", kills),
       ...entry("restart", "Restart its machines", restarts),
       ...entry("isolate", "Isolate", [
-        { kind: "partition", groups: [[...all, ...members.map(({ address }) => address)]] },
+        { kind: "partition", groups: [[...machineIds, ...members.map(({ address }) => address)]] },
       ]),
       ...entry("heal", "Heal the network", sharded.cuts.length === 0 ? [] : [{ kind: "heal" }]),
     ],
@@ -162,7 +164,7 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
           performStoryAction(services, { kind: "give", commands: [{ ...planRestart(services), byZone: true }] }),
       },
     ],
-    up.length === 0
+    running.length === 0
       ? []
       : [{ id: "dark", name: "What if it fails?", perform: createWhatIfAction({ what: "dark", zone }) }],
   ];

@@ -19,21 +19,25 @@ function findLatestSearch(answers: readonly MergedAnswer[] | undefined): MergedA
 export function useDisplayedSearch(): MergedAnswer | undefined {
   const { store } = useServices();
   const answers = useView((state) => state.sharded?.answers);
-  const own = useView(selectUserSearch);
+  const userSearch = useView(selectUserSearch);
   const now = useView((state) => state.virtualNow);
-  const commanded = useView((state) => state.sharded?.lastCommanded);
+  const lastSearch = useView((state) => state.sharded?.lastCommanded);
   const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
   // The recent answers may include another query of the same instant, so they are only a fallback.
-  const candidates = own && commanded && commanded.askedAt > own.at ? answers : [commanded];
-  const found = own && candidates?.findLast((one) => one?.client === own.clientId && one.askedAt === own.at);
+  const candidates = userSearch && lastSearch && lastSearch.askedAt > userSearch.at ? answers : [lastSearch];
+  const match =
+    userSearch &&
+    candidates?.findLast(
+      (candidate) => candidate?.client === userSearch.clientId && candidate.askedAt === userSearch.at,
+    );
   // Frames carry only the last few searches, so save the result of the user's own.
   useEffect(() => {
     const { sent } = store.getState().search;
-    if (found && sent && sent.answer === undefined) store.getState().chooseSentSearch({ ...sent, answer: found });
-  }, [store, found]);
+    if (match && sent && sent.answer === undefined) store.getState().chooseSentSearch({ ...sent, answer: match });
+  }, [store, match]);
   // Hide the result while the playhead is before the end of the search.
-  if (own !== undefined) {
-    const answer = own.answer ?? found;
+  if (userSearch !== undefined) {
+    const answer = userSearch.answer ?? match;
     return answer !== undefined && answer.endedAt <= now ? answer : undefined;
   }
   const omission = showsOmission && answers?.findLast(({ missing }) => missing?.some(({ why }) => why === "omitted"));

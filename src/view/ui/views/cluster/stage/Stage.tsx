@@ -43,7 +43,7 @@ export function Stage() {
   const [target, setTarget] = useState<FigureTarget>();
   const [isOpen, setOpen] = useState(false);
   const replicaCount = useView((state) => filterVoters(state.replicas).length);
-  const isCourse = useView((state) => selectLessonProgress(state) !== undefined);
+  const isLesson = useView((state) => selectLessonProgress(state) !== undefined);
   const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const presentsLesson = useView((state) => state.isPresenting && hasLessonText(state));
   const isWatched = useView(isPreviewShown);
@@ -54,13 +54,13 @@ export function Stage() {
       selectSupports(state, "conflictView") &&
       getCompareBlockedReason(state) === undefined,
   );
-  const open = useCallback(
+  const openMenu = useCallback(
     (figure: FigureTarget) => {
       const state = store.getState();
       const { selection, element } = figure;
       if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
       // Menus act on the real run, so close any what-if preview.
-      services.store.getState().resetWhatIf();
+      store.getState().resetWhatIf();
       state.select(selection);
       setTarget(figure);
       setOpen(true);
@@ -72,7 +72,7 @@ export function Stage() {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
   }, [target, isOpen]);
-  const { refs, layout, tooQuick, getLinkLabels } = useStageFigure(open);
+  const { refs, layout, tooQuick, getLinkLabels } = useStageFigure(openMenu);
   return (
     <>
       <section className="stage" aria-label="Stage" ref={refs.field}>
@@ -89,7 +89,7 @@ export function Stage() {
             {layout?.outlines?.length ? <ReplicaOutlines layout={layout} /> : null}
             <PartitionTag layout={layout} />
             {hasConflict && layout !== undefined && !layout.sizes.copy ? <ConflictTag layout={layout} /> : null}
-            {isCourse && layout !== undefined ? <LessonPins layout={layout} /> : null}
+            {isLesson && layout !== undefined ? <LessonPins layout={layout} /> : null}
             {isWatched && layout !== undefined ? <AnswerBadge layout={layout} getLinkLabels={getLinkLabels} /> : null}
           </div>
         </div>

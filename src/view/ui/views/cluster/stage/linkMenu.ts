@@ -57,10 +57,11 @@ function directions(from: Address, to: Address) {
 }
 
 function disconnectEntries(from: Address, to: Address, state: ViewState): MenuGroup {
-  const cut = blockedSenders(from, to, state);
-  if (cut.length === 2) return [commandMenuEntry("restore", "Reconnect", ...twoWayLinkCommands("restore", from, to))];
+  const blocked = blockedSenders(from, to, state);
+  if (blocked.length === 2)
+    return [commandMenuEntry("restore", "Reconnect", ...twoWayLinkCommands("restore", from, to))];
   const single = directions(from, to).map(([a, b]) =>
-    cut.includes(a)
+    blocked.includes(a)
       ? commandMenuEntry(`restore-${a}`, `Reconnect ${shownName(a)} → ${shownName(b)}`, {
           kind: "restore",
           from: a,
@@ -68,14 +69,14 @@ function disconnectEntries(from: Address, to: Address, state: ViewState): MenuGr
         })
       : commandMenuEntry(`cut-${a}`, `Disconnect ${shownName(a)} → ${shownName(b)}`, { kind: "cut", from: a, to: b }),
   );
-  return cut.length === 1
+  return blocked.length === 1
     ? single
     : [...single, commandMenuEntry("cutBoth", "Disconnect both directions", ...twoWayLinkCommands("cut", from, to))];
 }
 
 function qualityEntries(from: Address, to: Address, network: NetworkConfig): MenuGroup {
   const ends = directions(from, to);
-  const changing = (id: string, name: string, change: (now: LinkQuality) => LinkQuality | undefined) =>
+  const changeEntry = (id: string, name: string, change: (quality: LinkQuality) => LinkQuality | undefined) =>
     commandMenuEntry(
       id,
       name,
@@ -83,7 +84,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
         ([a, b]) => ({ kind: "setLink", from: a, to: b, quality: change(qualityBetween(network, a, b)) }) as const,
       ),
     );
-  const tuning: MenuEntry = {
+  const tuneEntry: MenuEntry = {
     id: "tune",
     name: "Link settings",
     choices: ends.map(([a, b]) => ({
@@ -94,24 +95,24 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
   };
   const isOwn = ends.some(([a, b]) => linkQualityOverride(network, a, b) !== undefined);
   return [
-    changing("slow", `Increase latency ${SLOW_FACTOR}×`, (now) => withScaledLatency(now, SLOW_FACTOR)),
-    changing("lossy", `Drop ${LOSSY_SHARE * 100}% of packets`, (now) => ({ ...now, loss: LOSSY_SHARE })),
-    ...panelEntries(tuning),
-    ...(isOwn ? [changing("asNetwork", "Reset to network defaults", () => undefined)] : []),
+    changeEntry("slow", `Increase latency ${SLOW_FACTOR}×`, (quality) => withScaledLatency(quality, SLOW_FACTOR)),
+    changeEntry("lossy", `Drop ${LOSSY_SHARE * 100}% of packets`, (quality) => ({ ...quality, loss: LOSSY_SHARE })),
+    ...panelEntries(tuneEntry),
+    ...(isOwn ? [changeEntry("asNetwork", "Reset to network defaults", () => undefined)] : []),
   ];
 }
 
 /** The menu entries for a client: its writes and searches, and the link to its replica. */
 export function buildClientMenu(clientId: ClientId, state: ViewState): readonly MenuGroup[] {
   const home = state.clients.find((client) => client.clientId === clientId)?.home;
-  const previewing: MenuEntry = {
+  const previewEntry: MenuEntry = {
     id: "preview",
     name: "Preview its search",
     perform: (services) => previewClient(services, clientId),
   };
   const openWritePanel = ({ store }: AppServices): void => store.getState().writeAsClient(clientId);
-  const writing: MenuEntry = { id: "write", name: "Write…", perform: openWritePanel };
-  const reading: MenuEntry = {
+  const writeEntry: MenuEntry = { id: "write", name: "Write…", perform: openWritePanel };
+  const readEntry: MenuEntry = {
     id: "read",
     name: "Read",
     perform: async (services) => {
@@ -137,10 +138,10 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
   }
   return [
     [
-      ...panelEntries(previewing),
+      ...panelEntries(previewEntry),
       ...searchEntries(clientId, state),
-      ...panelEntries(writing),
-      ...panelEntries(reading),
+      ...panelEntries(writeEntry),
+      ...panelEntries(readEntry),
     ],
     links,
     ...healMenuEntries(state),
@@ -154,9 +155,9 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
 function searchEntries(client: ClientId, { query, config }: ViewState): MenuGroup {
   if (config === undefined) return [];
   const { workload } = config;
-  const asked =
+  const searchQuery =
     query.vector === undefined ? createTextQuery(workload, getExampleQueries(workload.dataset)[0] ?? "") : query;
-  const { vector: values, text, label } = asked;
+  const { vector: values, text, label } = searchQuery;
   return values === undefined
     ? []
     : [

@@ -54,9 +54,9 @@ const OBSERVED_STATE_KEYS = [
 ] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
-const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
-const labelling = lazyModule(() => import("../../../drawing/following/messageLabelLayer.ts"));
-const following = lazyModule(() => import("../../../drawing/following/followedItemLayer.ts"));
+const zoomModule = lazyModule(() => import("../gestures/stageZoom.ts"));
+const labelModule = lazyModule(() => import("../../../drawing/following/messageLabelLayer.ts"));
+const followModule = lazyModule(() => import("../../../drawing/following/followedItemLayer.ts"));
 
 /**
  * Draws the stage into the elements of `refs`, and handles focus and gestures. The function `tooQuick` returns true
@@ -68,7 +68,7 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   const plane = useRef<HTMLDivElement>(null);
   const surface = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const mounted = useRef<StageController>(undefined);
+  const controllerRef = useRef<StageController>(undefined);
   const preset = useMatchingPreset();
   const [layout, setLayout] = useState<StageLayout>();
   useEffect(() => {
@@ -79,13 +79,13 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
       canvas: present(canvas.current, "its canvas"),
     };
     const stage = new StageController(services, elements, setLayout, onOpen);
-    mounted.current = stage;
+    controllerRef.current = stage;
     replayEarlyDrag(elements.surface);
     return () => stage.destroy();
   }, [services, onOpen]);
-  useEffect(() => mounted.current?.showPreset(preset));
-  const tooQuick = useCallback(() => mounted.current?.figure.tooQuick ?? false, []);
-  const getLinkLabels = useCallback(() => mounted.current?.figure.linkLabels, []);
+  useEffect(() => controllerRef.current?.showPreset(preset));
+  const tooQuick = useCallback(() => controllerRef.current?.figure.tooQuick ?? false, []);
+  const getLinkLabels = useCallback(() => controllerRef.current?.figure.linkLabels, []);
   return { refs: { field, plane, surface, canvas }, layout, tooQuick, getLinkLabels };
 }
 
@@ -93,9 +93,9 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
 class StageController {
   readonly #services: AppServices;
   readonly #elements: StageElements;
-  readonly #ending = new AbortController();
+  readonly #lifetime = new AbortController();
   #preset: Preset | undefined;
-  readonly #requested = new Set<object>();
+  readonly #requestedModules = new Set<object>();
   #stops: TabStops | undefined;
   #threatened: ReadonlySet<string> = new Set();
   readonly #painter: StagePainter;
@@ -115,10 +115,10 @@ class StageController {
     this.#startBehaviours(onOpen);
     this.#startZoomWhenNear();
     this.#pointAtMessages();
-    const leave = store.subscribe((now, before) => {
-      if (OBSERVED_STATE_KEYS.some((part) => now[part] !== before[part])) this.#painter.draw();
+    const leave = store.subscribe((next, before) => {
+      if (OBSERVED_STATE_KEYS.some((part) => next[part] !== before[part])) this.#painter.draw();
     });
-    this.#ending.signal.addEventListener("abort", leave);
+    this.#lifetime.signal.addEventListener("abort", leave);
   }
 
   get figure(): ClusterFigure {
@@ -133,20 +133,20 @@ class StageController {
   }
 
   destroy(): void {
-    this.#ending.abort();
+    this.#lifetime.abort();
     this.#painter.destroy();
   }
 
   #startBehaviours(onOpen: (target: FigureTarget) => void): void {
     const { surface, plane } = this.#elements;
-    const { signal } = this.#ending;
+    const { signal } = this.#lifetime;
     const stage = { surface, plane, layout: () => this.figure.layout, signal };
     const drawDraft = createPartitionPreview(surface);
     this.#pullIn = attachDistanceDrag(this.#services, stage, () => this.#painter.draw());
     attachFigureInput(surface, {
       onOpen,
       onInspect: (message) => this.#inspect(message),
-      onFocus: (selection) => this.#focused(selection),
+      onFocus: (selection) => this.#onFocus(selection),
       onHover: (replica) => this.#services.store.getState().hover(replica),
       messageAt: (x, y) => (isEmbedded() ? undefined : this.#messageAt(x, y)),
       signal,
@@ -169,7 +169,7 @@ class StageController {
   /** Highlights the message under the pointer on the stage and in the space-time diagram. */
   #pointAtMessages(): void {
     const { field } = this.#elements;
-    const { signal } = this.#ending;
+    const { signal } = this.#lifetime;
     const hover = (selection: Selection | undefined) => {
       const { hoveredMessage, hoverMessage } = this.#services.store.getState();
       const flight = selection?.kind === "message" ? selection.flight : undefined;
@@ -185,9 +185,9 @@ class StageController {
   /** Loads the code for zooming when a pointer first reaches the stage. */
   #startZoomWhenNear(): void {
     const { field, plane } = this.#elements;
-    const { signal } = this.#ending;
+    const { signal } = this.#lifetime;
     const start = async () => {
-      const { attachStageZoom } = await retryWithBackoff(zooming.load, { isWanted: () => !signal.aborted });
+      const { attachStageZoom } = await retryWithBackoff(zoomModule.load, { isWanted: () => !signal.aborted });
       if (signal.aborted) return;
       attachStageZoom(field, {
         size: () => {
@@ -212,8 +212,8 @@ class StageController {
     const box = this.#elements.surface.getBoundingClientRect();
     const scale = box.width > 0 ? this.#painter.size.width / box.width : 1;
     const reach = this.#painter.isTouch ? MESSAGE_HIT_RADIUS_PX.touch : MESSAGE_HIT_RADIUS_PX.mouse;
-    const at = { x: (x - box.left) * scale, y: (y - box.top) * scale };
-    const flight = this.figure.flightAt(frame, at, reach);
+    const point = { x: (x - box.left) * scale, y: (y - box.top) * scale };
+    const flight = this.figure.flightAt(frame, point, reach);
     return flight && identifyMessage(flight);
   }
 
@@ -225,7 +225,7 @@ class StageController {
     else services.store.getState().resetWhatIf();
   }
 
-  #focused(selection: Selection | undefined): void {
+  #onFocus(selection: Selection | undefined): void {
     const { store } = this.#services;
     store.getState().hover(selection?.kind === "replica" ? selection.replicaId : undefined);
     if (selection === undefined || this.#stops === undefined) return;
@@ -239,14 +239,14 @@ class StageController {
   /** The code that draws the followed item, if the item is in the shown shard. */
   #getFollowing({ followed, sharded }: Frame): FollowingFeature | undefined {
     if (followed === undefined || (sharded !== undefined && followed.shard !== sharded.shown)) return undefined;
-    return this.#request(following)?.FOLLOWING_FEATURE;
+    return this.#request(followModule)?.FOLLOWING_FEATURE;
   }
 
   /** The first call starts loading the module, and the stage is drawn again once it has loaded. */
   #request<Module>(module: ReturnType<typeof lazyModule<Module>>): Module | undefined {
-    if (this.#requested.has(module)) return module.loaded;
-    this.#requested.add(module);
-    const isWanted = (): boolean => !this.#ending.signal.aborted;
+    if (this.#requestedModules.has(module)) return module.loaded;
+    this.#requestedModules.add(module);
+    const isWanted = (): boolean => !this.#lifetime.signal.aborted;
     retryWithBackoff(module.load, { isWanted }).then(
       () => (isWanted() ? this.#painter.draw() : undefined),
       () => undefined,
@@ -261,9 +261,9 @@ class StageController {
     const progress = selectLessonProgress(state);
     const story = selectStory(state);
     // While a question is open, nothing may hint at its answer.
-    const isTold = progress === undefined || canAdvanceScene(progress);
+    const isRevealed = progress === undefined || canAdvanceScene(progress);
     const preset = this.#preset;
-    const followed = this.#getFollowing(frame);
+    const feature = this.#getFollowing(frame);
     const inspected = selectInspected(state);
     const labelsTraffic = !frame.playing && frame.preview === undefined && !hidesVerdict(state) && !isEmbedded();
     const hasLabels = frame.followed !== undefined || (labelsTraffic && frame.flights.length > 0);
@@ -271,7 +271,7 @@ class StageController {
       selection: selection ?? inspected,
       inspected,
       labelsTraffic,
-      createLabelLayer: hasLabels ? this.#request(labelling)?.createMessageLabelLayer : undefined,
+      createLabelLayer: hasLabels ? this.#request(labelModule)?.createMessageLabelLayer : undefined,
       hovered,
       message,
       focusStops: this.#stops,
@@ -282,10 +282,10 @@ class StageController {
         : undefined,
       pull: this.#pullIn?.(frame),
       scope: showsProtocolMarks ? "all" : state.isPresenting ? "presented" : "plain",
-      following: followed,
+      following: feature,
       readsLogs: !showsProtocolMarks && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
-      trace: isTold ? story?.trace : undefined,
+      trace: isRevealed ? story?.trace : undefined,
     };
   }
 }

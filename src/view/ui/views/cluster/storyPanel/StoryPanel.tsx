@@ -43,11 +43,11 @@ export function StoryLayout({ story, below, instead, isOfSearch = false }: Story
   const { sentence, reason, more, question, step, note, otherStep } = story;
   // Such a note only points to the search panel's tabs, which are in sight.
   const isNoteRedundant = isOfSearch && step === undefined && otherStep === undefined;
-  const linkTo = (one: StoryButton | undefined) =>
-    one === undefined ? null : (
+  const linkTo = (button: StoryButton | undefined) =>
+    button === undefined ? null : (
       <>
         {" "}
-        <LinkButton onPress={() => performStoryAction(services, one.action)}>{one.label}</LinkButton>
+        <LinkButton onPress={() => performStoryAction(services, button.action)}>{button.label}</LinkButton>
       </>
     );
   usePublishStory(instead === undefined ? story : { sentence, reason, warnsOfLoss: story.warnsOfLoss });
@@ -96,6 +96,6 @@ export function StoryPanel() {
   const story = useRealRunView(selectStory);
   const isFresh = useView(({ undoRuns, scenario }) => undoRuns.length === 0 && scenario === undefined);
   const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed);
-  const below = isFresh ? <FirstLessonLink /> : null;
-  return <StoryLayout story={story} below={below} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
+  const footer = isFresh ? <FirstLessonLink /> : null;
+  return <StoryLayout story={story} below={footer} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
 }

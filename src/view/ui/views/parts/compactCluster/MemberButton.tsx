@@ -19,7 +19,7 @@ export const MemberButton = memo(function MemberButton({ member, movedFocus }: M
   const { id, kind, shape } = member;
   const services = useServices();
   const button = useRef<HTMLButtonElement>(null);
-  const [opened, setOpened] = useState<"pointer" | "key">();
+  const [openedBy, setOpened] = useState<"pointer" | "key">();
   useLayoutEffect(() => {
     const element = button.current;
     if (movedFocus.current === id) {
@@ -47,16 +47,16 @@ export const MemberButton = memo(function MemberButton({ member, movedFocus }: M
         title={description}
         aria-label={description}
         aria-haspopup="menu"
-        aria-expanded={opened !== undefined}
+        aria-expanded={openedBy !== undefined}
         onClick={press}
       >
         <MemberGlyph member={member} />
       </button>
-      {opened === undefined || button.current === null ? null : (
+      {openedBy === undefined || button.current === null ? null : (
         <MemberMenu
           member={member}
           button={button.current}
-          isByKey={opened === "key"}
+          isByKey={openedBy === "key"}
           onClose={() => setOpened(undefined)}
         />
       )}

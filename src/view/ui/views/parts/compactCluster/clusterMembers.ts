@@ -55,7 +55,7 @@ function describeRole(replica: ReplicaFrame, { replicas }: Frame): string {
   if (!alive) return "down";
   if (status.role === "leader") {
     const isSucceeded = replicas.some(
-      (other) => other.alive && other.status.role === "leader" && other.status.currentTerm > status.currentTerm,
+      (peer) => peer.alive && peer.status.role === "leader" && peer.status.currentTerm > status.currentTerm,
     );
     return isSucceeded ? "old leader" : "leader";
   }

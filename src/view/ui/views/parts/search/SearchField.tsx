@@ -70,10 +70,10 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
   const dataset = useView(selectDataset);
   const isColour = dataset === "colours";
   const query = useView((state) => state.query);
-  const { text: words, label, problem } = query;
+  const { text: queryText, label, problem } = query;
   const [typed, type] = useDebouncedQuery();
-  const text = typed ?? (showsLabel === true && words === "" ? label : words);
-  const isLabel = typed === undefined && text !== words;
+  const text = typed ?? (showsLabel === true && queryText === "" ? label : queryText);
+  const isLabel = typed === undefined && text !== queryText;
   const flush = async (): Promise<boolean> => {
     if (typed === undefined) return true;
     const { runId } = services.store.getState();
@@ -115,7 +115,7 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
           value={text}
           onFocus={({ target }) => (showsLabel === true ? target.select() : undefined)}
           // The next click may replace the field before the pause in typing has passed.
-          onBlur={() => (typed === words ? undefined : void flush())}
+          onBlur={() => (typed === queryText ? undefined : void flush())}
           onChange={({ target }) => type({ text: target.value, isSent: false })}
         />
         {isColour ? (

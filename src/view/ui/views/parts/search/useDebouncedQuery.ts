@@ -16,23 +16,23 @@ interface QueryDraft {
 export function useDebouncedQuery() {
   const services = useServices();
   const query = useView((state) => state.query);
-  const [typed, setTyped] = useState<QueryDraft>();
-  const [seen, setSeen] = useState(query);
-  if (seen !== query) {
+  const [draft, setTyped] = useState<QueryDraft>();
+  const [lastQuery, setSeen] = useState(query);
+  if (lastQuery !== query) {
     setSeen(query);
     // A new query discards the draft. The example query does not, because it may arrive while the user is typing.
     if (query.isExample !== true) setTyped(undefined);
   }
   useEffect(() => {
-    const { search, query: asked } = services.store.getState();
-    if (typed === undefined) return undefined;
+    const { search, query: current } = services.store.getState();
+    if (draft === undefined) return undefined;
     // An earlier text that is still being embedded must not replace this draft.
     if (search.pendingText !== undefined) services.store.getState().awaitEmbedding(undefined);
     // A search for similar items has no text either, but emptying the field must clear it.
-    const isUnchanged = typed.text === asked.text && asked.itemId === undefined;
-    if (!typed.isSent && isUnchanged) return undefined;
-    const timer = setTimeout(() => void setTextQuery(services, typed.text), typed.isSent ? 0 : DEBOUNCE_MS);
+    const isUnchanged = draft.text === current.text && current.itemId === undefined;
+    if (!draft.isSent && isUnchanged) return undefined;
+    const timer = setTimeout(() => void setTextQuery(services, draft.text), draft.isSent ? 0 : DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [services, typed]);
-  return [typed?.text, setTyped] as const;
+  }, [services, draft]);
+  return [draft?.text, setTyped] as const;
 }

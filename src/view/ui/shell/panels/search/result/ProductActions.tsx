@@ -26,7 +26,7 @@ export function ProductActions({ item, comparison, replicaId }: ProductActionsPr
   const { rows, strangers } = comparison ? buildSearchTable(comparison) : { rows: [], strangers: [] };
   const cell = [...rows, ...strangers]
     .find((row) => row.item.id === item.id)
-    ?.cells.find((one) => one.replicaId === replicaId);
+    ?.cells.find((candidate) => candidate.replicaId === replicaId);
   const why = useEqualView(({ feed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, feed));
   const { askWhy } = store.getState();
   const findSimilar = (): void => store.getState().chooseQuery(createSimilarItemsQuery(item));

@@ -45,17 +45,17 @@ export function ProductDetails({ product, drawn }: ProductDetailsProps): ReactNo
   };
   if (problem !== undefined) return <p className="quiet">Could not load the product: {problem}</p>;
   if (comparison === undefined) return <p className="quiet">Loading…</p>;
-  const own = comparison.answers.find(({ replicaId }) => replicaId === replica?.replicaId);
-  const held = drawn ?? own?.neighbours.find(({ id }) => id === product.id)?.item;
+  const replicaAnswer = comparison.answers.find(({ replicaId }) => replicaId === replica?.replicaId);
+  const stored = drawn ?? replicaAnswer?.neighbours.find(({ id }) => id === product.id)?.item;
   const options = choices.map((choice) => ({ value: String(choice), label: sourceLabel(choice) }));
   return (
     <>
       <ProductSummary
-        item={held ?? product}
-        unpriced={held === undefined ? describeMissingPrice(own) : undefined}
+        item={stored ?? product}
+        unpriced={stored === undefined ? describeMissingPrice(replicaAnswer) : undefined}
         standing={getProductStatus(comparison, product.id)}
       />
-      <ProductActions item={held ?? product} comparison={comparison} replicaId={replica?.replicaId} />
+      <ProductActions item={stored ?? product} comparison={comparison} replicaId={replica?.replicaId} />
       {shard === undefined ? null : (
         <p className="note">
           Shard {shardName(shard)} holds these products. A client sees the best results from all shards.
