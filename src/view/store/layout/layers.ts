@@ -66,8 +66,10 @@ export function orderLayers(before: PageState, state: PageState): readonly Layer
   const isViewReplaced =
     views.at(-1) === state.view && state.view !== before.view && views.length === listUserViews(before).length;
   const open = listOpenLayers(state, viewLayers);
+  // A cover stays above a panel that opens beneath it.
   const isNew = (layer: Layer): boolean =>
     !state.layers.includes(layer) ||
+    (layer === "panelCover" && open.includes("panel") && !state.layers.includes("panel")) ||
     (layer === "notice" && state.notice !== before.notice) ||
     (layer === topView && isViewReplaced);
   const layers = [...open.filter(isNew), ...state.layers.filter((layer) => open.includes(layer))];

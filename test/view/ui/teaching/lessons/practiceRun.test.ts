@@ -24,17 +24,17 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
   const play = () => selectLessonProgress(page.store.getState());
   const stands = (expected: object) => vi.waitFor(() => expect(play()).toMatchObject(expected));
   await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
-  await stands({ at: 1, step: "answered" });
+  await stands({ sceneIndex: 1, step: "answered" });
   const before = play();
 
   await askAboutAnotherRun(page);
   await vi.waitFor(() => expect(page.store.getState().scenario?.name).toBe("again/one-write"));
   goToNextLessonStep(page);
-  await stands({ at: 0, step: "asking" });
+  await stands({ sceneIndex: 0, step: "asking" });
   answerLessonQuestion(page, 0);
   await stands({ step: "watching" });
   goToNextLessonStep(page);
-  await stands({ at: 0, step: "answered" });
+  await stands({ sceneIndex: 0, step: "answered" });
   const other = play();
   expect(other && getSceneAnswer(other)?.value).not.toBe(before && getSceneAnswer(before)?.value);
 
@@ -48,9 +48,9 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
     await stands({ at, step: "said" });
     goToNextLessonStep(page);
   }
-  await stands({ at: 0, step: "answered", guesses: [0] });
+  await stands({ sceneIndex: 0, step: "answered", guesses: [0] });
 
   goToNextLessonStep(page);
-  await stands({ at: 2, step: "said", guesses: [undefined, 2, undefined] });
+  await stands({ sceneIndex: 2, step: "said", guesses: [undefined, 2, undefined] });
   expect(page.store.getState().scenario?.name).toBe("one-write");
 });

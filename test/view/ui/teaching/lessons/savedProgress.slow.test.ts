@@ -48,10 +48,10 @@ it("resumes at a question and at its answer", async () => {
   const scenario = loadBuiltInLesson("far-copy");
   if ("problem" in scenario) throw new Error(scenario.problem);
   await playLesson(page, scenario, { sceneIndex: 1, step: "coming", guesses: [] });
-  await waitForStep(page, { at: 1, step: "asking" });
+  await waitForStep(page, { sceneIndex: 1, step: "asking" });
 
   const asking = await reloadPage(page);
-  await waitForStep(asking, { at: 1, step: "asking", isChanged: false, lesson: scenario.lesson });
+  await waitForStep(asking, { sceneIndex: 1, step: "asking", isChanged: false, lesson: scenario.lesson });
   expect(selectLessonProgress(asking.store.getState())?.plan).toEqual(
     selectLessonProgress(page.store.getState())?.plan,
   );
@@ -64,7 +64,7 @@ it("resumes at a question and at its answer", async () => {
   await waitForStep(asking, { step: "answered" });
   await tryCommand(asking, { kind: "setMode", mode: "synchronous" });
   await waitForStep(asking, { step: "answered", isChanged: true });
-  await waitForStep(await reloadPage(asking), { at: 1, step: "answered", guesses: [undefined, 160], isChanged: true });
+  await waitForStep(await reloadPage(asking), { sceneIndex: 1, step: "answered", guesses: [undefined, 160], isChanged: true });
 });
 
 it("returns to the lesson from a practice run after a reload", async () => {
@@ -73,19 +73,19 @@ it("returns to the lesson from a practice run after a reload", async () => {
   const scenario = loadBuiltInLesson("one-write");
   if ("problem" in scenario) throw new Error(scenario.problem);
   await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
-  await waitForStep(page, { at: 1, step: "answered" });
+  await waitForStep(page, { sceneIndex: 1, step: "answered" });
   await askAboutAnotherRun(page);
   await vi.waitFor(() => expect(page.store.getState().scenario?.name).toBe("again/one-write"));
   goToNextLessonStep(page);
-  await waitForStep(page, { at: 0, step: "asking" });
+  await waitForStep(page, { sceneIndex: 0, step: "asking" });
 
   const next = await reloadPage(page);
-  await waitForStep(next, { at: 0, step: "asking" });
+  await waitForStep(next, { sceneIndex: 0, step: "asking" });
   answerLessonQuestion(next, 0);
   goToNextLessonStep(next);
-  await waitForStep(next, { at: 0, step: "answered", guesses: [0] });
+  await waitForStep(next, { sceneIndex: 0, step: "answered", guesses: [0] });
   goToNextLessonStep(next);
-  await waitForStep(next, { at: 2, step: "said", guesses: [undefined, 2, undefined] });
+  await waitForStep(next, { sceneIndex: 2, step: "said", guesses: [undefined, 2, undefined] });
   expect(next.store.getState().scenario?.name).toBe("one-write");
 });
 
@@ -141,5 +141,5 @@ it("resumes from the answer to a retired question without giving its guess to th
   const scenario = loadBuiltInLesson("index-rebuild");
   if ("problem" in scenario) throw new Error(scenario.problem);
   await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
-  await waitForStep(page, { at: 1, step: "said", guesses: [undefined, 2, undefined, undefined] });
+  await waitForStep(page, { sceneIndex: 1, step: "said", guesses: [undefined, 2, undefined, undefined] });
 });
