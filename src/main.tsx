@@ -2,7 +2,7 @@
  * Composition root: opens a session in workers, connects it with the page, and starts the frame loop. Only this file
  * knows both the host and the page. Until the first frame arrives, the page shows the content of `index.html`.
  */
-import { present } from "./base/assert.ts";
+import { assertDefined } from "./base/assert.ts";
 import { preloadLazyModules } from "./base/lazyModules.ts";
 import { ZERO } from "./base/units.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./host/firstRun.ts";
@@ -68,27 +68,27 @@ type FinishOpening = (services: AppServices) => Promise<void>;
 interface Startup {
   readonly session: PageSession;
   /** Absent if no run was requested. */
-  readonly goOn?: FinishOpening;
+  readonly finishOpening?: FinishOpening;
 }
 
 /** Opens the requested run, falling back to the default run if it is too slow to load or fails. */
 async function openFirstSession(): Promise<Startup> {
   if (!hasRequestedRun()) return { session: await openSession() };
-  const opener = await retryWithBackoff(importRunOpener, { tries: MAX_LOAD_ATTEMPTS });
+  const opener = await retryWithBackoff(importRunOpener, { maxAttempts: MAX_LOAD_ATTEMPTS });
   const first = await Promise.race([opener.resolveInitialRun(location), sleep(INITIAL_RUN_WAIT_MS)]);
   // An error of this first try is not shown: `openRequestedContent` tries again, and reports its errors on the page.
-  const openOptions = first && { inputs: opener.getInitialRunInputs(first), at: ZERO, plays: false };
+  const openOptions = first && { inputs: opener.getInitialRunInputs(first), at: ZERO, startsPlaying: false };
   const session = openOptions && (await openSession(openOptions).catch(() => undefined));
   if (first === undefined || session === undefined) {
     return {
       session: await openSession(),
-      goOn: (services) => opener.openRequestedContent(services, location),
+      finishOpening: (services) => opener.openRequestedContent(services, location),
     };
   }
   const openUsual = async () => {
     if (await session.open(defaultInputs(), FIRST_RUN_START_TIME)) await session.play();
   };
-  return { session, goOn: (services) => opener.openInitialRun(services, first, openUsual) };
+  return { session, finishOpening: (services) => opener.openInitialRun(services, first, openUsual) };
 }
 
 async function scheduleAutosave(services: AppServices): Promise<void> {
@@ -148,7 +148,7 @@ async function showDefaultRun(root: HTMLElement, core: EarlyServices): Promise<v
   // Without a frame, the run has failed, and only the full UI can say so.
   const screen = core.frames.latest === undefined ? undefined : showStartupScreen(root, core.frames);
   if (screen !== undefined) await waitForPaint();
-  const retries = screen === undefined ? { tries: MAX_LOAD_ATTEMPTS } : { onMissing: screen.sayMissing };
+  const retries = screen === undefined ? { maxAttempts: MAX_LOAD_ATTEMPTS } : { onMissing: screen.showLoadFailure };
   const { mountPage, workerServices } = await retryWithBackoff(importPage, retries);
   const services = { ...core, ...workerServices };
   mountPage(root, services);
@@ -158,7 +158,7 @@ async function showDefaultRun(root: HTMLElement, core: EarlyServices): Promise<v
 
 /** Finishes opening the requested run, and mounts the full UI. */
 async function showRequestedRun(root: HTMLElement, core: EarlyServices, finishOpening: FinishOpening): Promise<void> {
-  const { mountPage, workerServices } = await retryWithBackoff(importPage, { tries: MAX_LOAD_ATTEMPTS });
+  const { mountPage, workerServices } = await retryWithBackoff(importPage, { maxAttempts: MAX_LOAD_ATTEMPTS });
   const services = { ...core, ...workerServices };
   const runOpened = notifyOnError(services, () => finishOpening(services));
   // Wait briefly for the requested run. If it takes longer, the UI shows its progress.
@@ -169,7 +169,7 @@ async function showRequestedRun(root: HTMLElement, core: EarlyServices, finishOp
 }
 
 /** Starts the frame loop and mounts the UI once it has something to show. */
-async function mountApp(root: HTMLElement, { session, goOn: finishOpening }: Startup): Promise<void> {
+async function mountApp(root: HTMLElement, { session, finishOpening }: Startup): Promise<void> {
   const core = { session, frames: new FrameSource(), store: createViewStore() };
   await session.setPlaybackRate(SLOW_RATE);
   startFrameLoop(core);
@@ -180,7 +180,7 @@ async function mountApp(root: HTMLElement, { session, goOn: finishOpening }: Sta
 }
 
 async function start(): Promise<void> {
-  const root = present(document.getElementById("root"), "the root element");
+  const root = assertDefined(document.getElementById("root"), "the root element");
   importLecturerTokenFromUrl();
   addEventListener("hashchange", importLecturerTokenFromUrl);
   installUiScaling();
@@ -190,7 +190,7 @@ async function start(): Promise<void> {
   if (lecture === null && hasRequestedRun()) importPage().catch(() => undefined);
   try {
     if (lecture !== null)
-      return (await retryWithBackoff(importLecturerWindow, { tries: MAX_LOAD_ATTEMPTS })).mountLecturerWindow(
+      return (await retryWithBackoff(importLecturerWindow, { maxAttempts: MAX_LOAD_ATTEMPTS })).mountLecturerWindow(
         root,
         lecture,
       );

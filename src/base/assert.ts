@@ -11,7 +11,7 @@ export function assert(condition: boolean, message: string): asserts condition {
 /**
  * Returns `value`, which must be present; throws {@link InvariantError} with the name `description` when it is missing.
  */
-export function present<T>(value: T | undefined | null, description: string): T {
+export function assertDefined<T>(value: T | undefined | null, description: string): T {
   if (value === undefined || value === null) throw new InvariantError(`${description} is missing`);
   return value;
 }

@@ -2,7 +2,7 @@
  * Deduplicates checkpoints: chunks ("stretches") that several checkpoints share, such as runs of log entries, are
  * stored once.
  */
-import { present } from "./assert.ts";
+import { assertDefined } from "./assert.ts";
 import { deepEqual } from "./equality.ts";
 
 /** The class and the names of the fields, in order, that several objects have in common. */
@@ -27,7 +27,7 @@ export interface PackedChunk {
 export interface ChunkLocation {
   readonly elements: readonly unknown[];
   readonly from: number;
-  readonly stretch: PackedChunk;
+  readonly chunk: PackedChunk;
 }
 
 /** Approximate memory overhead of one chunk. */
@@ -46,7 +46,7 @@ class InternTable<Value> {
   }
 
   valueOf(number: number): Value {
-    return present(this.values[number], "a numbered value");
+    return assertDefined(this.values[number], "a numbered value");
   }
 }
 
@@ -75,7 +75,7 @@ class ReferenceTable {
   }
 
   valueOf(number: number): object {
-    return present(this.values[number], "a kept value");
+    return assertDefined(this.values[number], "a kept value");
   }
 
   /** The id of a stored object equal to `value`. If there is none, registers the next id under the value's key. */
@@ -115,7 +115,7 @@ export class ChunkPool {
    * The chunks of the last packed state, most of which the next state reuses. Each is keyed by its first element, or
    * its first value for a map.
    */
-  places: ReadonlyMap<unknown, ChunkLocation> = new Map();
+  locations: ReadonlyMap<unknown, ChunkLocation> = new Map();
 
   constructor(rules: PackRules) {
     this.rules = rules;
@@ -127,7 +127,7 @@ export class ChunkPool {
   }
 
   shape(id: number): ObjectShape {
-    return present(this.shapes[id], "a shape");
+    return assertDefined(this.shapes[id], "a shape");
   }
 
   /** The shape of `value`. `likelyShape` is the one that it probably has, which saves a look-up. */
@@ -148,7 +148,7 @@ export class ChunkPool {
     return shape;
   }
 
-  stretch(bytes: string, length: number): PackedChunk {
+  chunk(bytes: string, length: number): PackedChunk {
     const existing = this.chunksByBytes.get(bytes);
     if (existing !== undefined) return existing;
     const chunk = { bytes, length };

@@ -1,5 +1,5 @@
 /** Encodes columns of similar values, such as log indexes. Integers use the shortest of four encodings. */
-import { present } from "./assert.ts";
+import { assertDefined } from "./assert.ts";
 import { type ByteReader, type ByteWriter, varintLength } from "./byteStream.ts";
 
 /** Largest magnitude of an integer in a column: the difference of two such integers is still exact in a float64. */
@@ -51,34 +51,34 @@ function chooseEncoding(values: readonly number[]) {
   let dictionary = values.length;
   for (const difference of numbers.keys()) dictionary += varintLength(zigzag(difference));
   lengths[Encoding.dictionary] = numbers.size > MAX_DICTIONARY_SIZE ? Number.POSITIVE_INFINITY : dictionary;
-  return { way: lengths.indexOf(Math.min(...lengths)), numbers };
+  return { encoding: lengths.indexOf(Math.min(...lengths)), numbers };
 }
 
 /** Writes `values`, whose magnitudes are at most {@link MAX_INTEGER}. */
 function writeIntegers(writer: ByteWriter, values: readonly number[]): void {
   writer.varint(values.length);
   if (values.length === 0) return;
-  const { way, numbers } = chooseEncoding(values);
-  writer.byte(way);
-  if (way === Encoding.values) {
+  const { encoding, numbers } = chooseEncoding(values);
+  writer.byte(encoding);
+  if (encoding === Encoding.values) {
     for (const value of values) writer.varint(zigzag(value));
     return;
   }
   const differences = values.map((value, index) => value - (values[index - 1] ?? 0));
-  if (way === Encoding.differences) {
+  if (encoding === Encoding.differences) {
     for (const difference of differences) writer.varint(zigzag(difference));
-  } else if (way === Encoding.runs) {
+  } else if (encoding === Encoding.runs) {
     writeRuns(writer, differences);
   } else {
     writer.varint(numbers.size);
     for (const difference of numbers.keys()) writer.varint(zigzag(difference));
-    for (const difference of differences) writer.byte(present(numbers.get(difference), "a difference's number"));
+    for (const difference of differences) writer.byte(assertDefined(numbers.get(difference), "a difference's number"));
   }
 }
 
 function writeRuns(writer: ByteWriter, differences: readonly number[]): void {
   for (let index = 0; index < differences.length; ) {
-    const difference = present(differences[index], "a difference");
+    const difference = assertDefined(differences[index], "a difference");
     let end = index + 1;
     while (differences[end] === difference) end += 1;
     writer.varint(zigzag(difference));
@@ -114,7 +114,7 @@ function readRuns(from: ByteReader, length: number, differences: number[]): void
 
 function readDictionary(from: ByteReader, length: number, differences: number[]): void {
   const dictionary = Array.from({ length: from.varint() }, () => unzigzag(from.varint()));
-  while (differences.length < length) differences.push(present(dictionary[from.byte()], "a difference"));
+  while (differences.length < length) differences.push(assertDefined(dictionary[from.byte()], "a difference"));
 }
 
 /** The values of a column: a tag for the kind of each value, and the integers and floats in their order. */
@@ -136,7 +136,7 @@ export class Column {
 
   nextTag(): number {
     this.tagsRead += 1;
-    return present(this.tags[this.tagsRead - 1], "a tag");
+    return assertDefined(this.tags[this.tagsRead - 1], "a tag");
   }
 
   peekTag(): number | undefined {
@@ -145,12 +145,12 @@ export class Column {
 
   nextInteger(): number {
     this.integersRead += 1;
-    return present(this.integers[this.integersRead - 1], "an integer");
+    return assertDefined(this.integers[this.integersRead - 1], "an integer");
   }
 
   nextFloat(): number {
     this.floatsRead += 1;
-    return present(this.floats[this.floatsRead - 1], "a float");
+    return assertDefined(this.floats[this.floatsRead - 1], "a float");
   }
 
   write(writer: ByteWriter): void {

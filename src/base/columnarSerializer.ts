@@ -1,5 +1,5 @@
 /** Writes and reads any graph of plain objects, also with cycles, as a column of values for each kind of field. */
-import { assert, present } from "./assert.ts";
+import { assert, assertDefined } from "./assert.ts";
 import { ByteReader, ByteWriter } from "./byteStream.ts";
 import type { ChunkPool, ObjectShape } from "./chunkPool.ts";
 import { Column, MAX_INTEGER } from "./columnEncoding.ts";
@@ -54,7 +54,7 @@ export class ColumnarWriter {
   private readonly numbers = new Map<object, number>();
   private likelyShape: ObjectShape | undefined;
   /** A digest of the integers, texts and sizes written since a caller last set it to 0. */
-  mark = 0;
+  digest = 0;
   /** The sequences found in the written values. The caller writes their elements, since many graphs share them. */
   readonly sequences: Sequence[] = [];
 
@@ -95,8 +95,8 @@ export class ColumnarWriter {
   private noteInteger(column: Column, tag: number, value: number): void {
     column.tags.push(tag);
     column.integers.push(value);
-    this.mark = Math.imul(this.mark ^ value, 0x9e3779b1);
-    this.mark ^= this.mark >>> 15;
+    this.digest = Math.imul(this.digest ^ value, 0x9e3779b1);
+    this.digest ^= this.digest >>> 15;
   }
 
   private writeValue(value: unknown, column: Column): void {
@@ -188,7 +188,7 @@ export class ColumnarWriter {
     const columns = this.fieldsOf(shape);
     let index = 0;
     for (const field of Object.values(value)) {
-      this.writeValue(field, present(columns[index], "a field's column"));
+      this.writeValue(field, assertDefined(columns[index], "a field's column"));
       index += 1;
     }
   }
@@ -208,7 +208,7 @@ export class InternedObjects {
   size = 0;
 
   /** Returns the stored object that equals `value`. If there is none, stores and returns `value`. */
-  one(value: object): object {
+  intern(value: object): object {
     let digest = 0;
     for (const field of Object.values(value))
       if (typeof field === "number") digest = Math.imul(digest ^ field, 0x9e3779b1);
@@ -277,7 +277,10 @@ export class ColumnarReader {
       case Tag.kept:
         return this.pool.kept.valueOf(column.nextInteger());
       case Tag.again:
-        return present(this.decodedObjects[this.decodedObjects.length - column.nextInteger()], "what was met before");
+        return assertDefined(
+          this.decodedObjects[this.decodedObjects.length - column.nextInteger()],
+          "what was met before",
+        );
       default:
         return tag >= Tag.object ? this.takeFields(tag - Tag.object) : this.takeCollection(tag, column);
     }
@@ -347,10 +350,10 @@ export class ColumnarReader {
       this.fields[id] = columns;
     }
     for (let index = 0; index < names.length; index += 1) {
-      object[present(names[index], "a name")] = this.readValue(present(columns[index], "a field's column"));
+      object[assertDefined(names[index], "a name")] = this.readValue(assertDefined(columns[index], "a field's column"));
     }
     if (!isUnique) return object;
-    const canonical = this.uniques.one(object);
+    const canonical = this.uniques.intern(object);
     this.decodedObjects[number] = canonical;
     return canonical;
   }

@@ -12,11 +12,11 @@ export interface Timed {
 /** Reduces the elements of one span to a few, in order of time. */
 export type Collapse<T> = (span: readonly T[]) => readonly T[];
 
-/** One sample of all replicas. In a leaderless cluster, `kept` counts the hints stored for each replica. */
+/** One sample of all replicas. In a leaderless cluster, `hintCounts` counts the hints stored for each replica. */
 interface TimedLag extends Timed {
   readonly lag: readonly number[];
   readonly queueDepth: readonly number[];
-  readonly kept?: readonly number[] | undefined;
+  readonly hintCounts?: readonly number[] | undefined;
 }
 
 /** One finished write of a client. */
@@ -66,11 +66,16 @@ export function collapseSamples(span: readonly TimedLag[]): readonly TimedLag[] 
   if (first === undefined || last === undefined || span.length <= 2) return span;
   const lag = extremesBySlot(span.map((sample) => sample.lag));
   const queueDepth = extremesBySlot(span.map((sample) => sample.queueDepth));
-  const rows = span.flatMap((sample) => (sample.kept === undefined ? [] : [sample.kept]));
+  const rows = span.flatMap((sample) => (sample.hintCounts === undefined ? [] : [sample.hintCounts]));
   const extremes = rows.length === 0 ? undefined : extremesBySlot(rows);
   return [
-    { at: first.at, lag: lag.earlier, queueDepth: queueDepth.earlier, ...(extremes && { kept: extremes.earlier }) },
-    { at: last.at, lag: lag.later, queueDepth: queueDepth.later, ...(extremes && { kept: extremes.later }) },
+    {
+      at: first.at,
+      lag: lag.earlier,
+      queueDepth: queueDepth.earlier,
+      ...(extremes && { hintCounts: extremes.earlier }),
+    },
+    { at: last.at, lag: lag.later, queueDepth: queueDepth.later, ...(extremes && { hintCounts: extremes.later }) },
   ];
 }
 

@@ -20,7 +20,7 @@ export class Heap<T> {
     return this.items;
   }
 
-  inOrder(): readonly T[] {
+  sorted(): readonly T[] {
     return this.items.slice().sort((a, b) => (this.isBefore(a, b) ? -1 : 1));
   }
 

@@ -22,14 +22,14 @@ export interface Machine<Input, Processed> {
 
 /**
  * Lets `machine` process `inputs`, which are in order and due before `until`, and its timers that fire before `until`,
- * but at most `limit` events. Returns the results, and how many of the inputs were `taken`.
+ * but at most `limit` events. Returns the results, and how many of the inputs were `inputCount`.
  */
 export function interleave<Input, Processed>(
   machine: Machine<Input, Processed>,
   inputs: readonly TimedInput<Input>[],
   until: Micros,
   limit: number,
-): { readonly processed: readonly Processed[]; readonly taken: number } {
+): { readonly processed: readonly Processed[]; readonly inputCount: number } {
   const processedSteps: Processed[] = [];
   let inputCount = 0;
   while (processedSteps.length < limit) {
@@ -46,5 +46,5 @@ export function interleave<Input, Processed>(
       break;
     }
   }
-  return { processed: processedSteps, taken: inputCount };
+  return { processed: processedSteps, inputCount };
 }

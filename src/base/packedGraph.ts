@@ -3,7 +3,7 @@
  * packed later in small steps. Long sequences use content-defined chunking, so that equal parts of different sequences
  * are stored once.
  */
-import { present } from "./assert.ts";
+import { assertDefined } from "./assert.ts";
 import type { ChunkLocation, ChunkPool, PackedChunk } from "./chunkPool.ts";
 import { ColumnarReader, ColumnarWriter, InternedObjects, Sequence } from "./columnarSerializer.ts";
 import { deepClone } from "./deepClone.ts";
@@ -16,7 +16,7 @@ const CHUNK_BOUNDARY_MASK = 0xff;
 
 /** A long array or map, split into chunks. */
 interface ChunkedSequence {
-  readonly stretches: readonly PackedChunk[];
+  readonly chunks: readonly PackedChunk[];
   readonly isMap: boolean;
 }
 
@@ -35,12 +35,12 @@ function writeChunk(pool: ChunkPool, elements: readonly unknown[], from: number,
   const end = Math.min(elements.length, from + MAX_CHUNK_LENGTH);
   let index = from;
   while (index < end) {
-    writer.mark = 0;
+    writer.digest = 0;
     for (let part = 0; part < step; part += 1) writer.writeElement(elements, index + part);
     index += step;
-    if (index - from >= MIN_CHUNK_LENGTH && (writer.mark & CHUNK_BOUNDARY_MASK) === 0) break;
+    if (index - from >= MIN_CHUNK_LENGTH && (writer.digest & CHUNK_BOUNDARY_MASK) === 0) break;
   }
-  return pool.stretch(writer.finish(), index - from);
+  return pool.chunk(writer.finish(), index - from);
 }
 
 /** Comparing this many elements with a stored chunk costs about as much as serialising one new element. */
@@ -68,7 +68,7 @@ class Packer {
     for (;;) {
       const sequence = this.writer.sequences[this.finishedSequences.length];
       if (sequence === undefined) {
-        this.pool.places = this.locations;
+        this.pool.locations = this.locations;
         return { root: this.writer.finish(), sequences: this.finishedSequences };
       }
       if (remaining <= 0) return undefined;
@@ -78,7 +78,7 @@ class Packer {
       this.index += chunk.length;
       this.chunks.push(chunk);
       if (this.index < sequence.elements.length) continue;
-      this.finishedSequences.push({ stretches: this.chunks, isMap: sequence.isMap });
+      this.finishedSequences.push({ chunks: this.chunks, isMap: sequence.isMap });
       this.chunks = [];
       this.index = 0;
     }
@@ -87,10 +87,10 @@ class Packer {
   /** A stored chunk that matches the sequence at the current position, if there is one. */
   private findStoredChunk({ elements, isMap }: Sequence): PackedChunk | undefined {
     const first = elements[isMap ? this.index + 1 : this.index];
-    for (const location of [this.locations.get(first), this.pool.places.get(first)]) {
+    for (const location of [this.locations.get(first), this.pool.locations.get(first)]) {
       if (location === undefined || !chunkMatchesAt(location, elements, this.index)) continue;
-      this.chunk(first, elements, location.stretch);
-      return location.stretch;
+      this.chunk(first, elements, location.chunk);
+      return location.chunk;
     }
     return undefined;
   }
@@ -103,19 +103,19 @@ class Packer {
 
   private chunk(first: unknown, elements: readonly unknown[], chunk: PackedChunk): void {
     const existing = this.locations.get(first);
-    if (typeof first === "object" && existing?.stretch !== chunk)
-      this.locations.set(first, { elements, from: this.index, stretch: chunk });
+    if (typeof first === "object" && existing?.chunk !== chunk)
+      this.locations.set(first, { elements, from: this.index, chunk });
   }
 }
 
 /** True if a stored chunk's elements also appear in `otherElements`, starting at `index`. */
 function chunkMatchesAt(
-  { elements, from, stretch }: ChunkLocation,
+  { elements, from, chunk }: ChunkLocation,
   otherElements: readonly unknown[],
   index: number,
 ): boolean {
-  if (index + stretch.length > otherElements.length) return false;
-  for (let step = 0; step < stretch.length; step += 1) {
+  if (index + chunk.length > otherElements.length) return false;
+  for (let step = 0; step < chunk.length; step += 1) {
     const element = elements[from + step];
     if (element !== otherElements[index + step]) return false;
     if (element === undefined && from + step in elements !== index + step in otherElements) return false;
@@ -164,8 +164,8 @@ export class PackedGraph<Root extends object> {
   }
 
   /** The chunks of this copy's long sequences. Other copies may share them. */
-  *stretches(): Iterable<PackedChunk> {
-    for (const { stretches } of this.bytes?.sequences ?? []) yield* stretches;
+  *chunks(): Iterable<PackedChunk> {
+    for (const { chunks } of this.bytes?.sequences ?? []) yield* chunks;
   }
 
   /** The state as it was copied: a new object for each call, apart from the parts that never change. */
@@ -173,7 +173,7 @@ export class PackedGraph<Root extends object> {
     this.pack(Number.POSITIVE_INFINITY);
     const holder = Object.create(null);
     const decoded = decodedByPool.get(this.pool) ?? { uniques: new InternedObjects(), chunks: new Map(), elements: 0 };
-    holder.root = new Unpacker(this.pool, present(this.bytes, "a packed copy"), decoded).root();
+    holder.root = new Unpacker(this.pool, assertDefined(this.bytes, "a packed copy"), decoded).root();
     if (decoded.elements + decoded.uniques.size <= MAX_DECODED_ELEMENTS) decodedByPool.set(this.pool, decoded);
     else decodedByPool.delete(this.pool);
     return holder.root;
@@ -194,14 +194,14 @@ class Unpacker {
 
   root(): unknown {
     const { root, sequences } = this.bytes;
-    const sequence = (index: number) => this.joinChunks(present(sequences[index], "a sequence"));
+    const sequence = (index: number) => this.joinChunks(assertDefined(sequences[index], "a sequence"));
     return new ColumnarReader(this.pool, root, this.decoded.uniques, sequence).read();
   }
 
-  private joinChunks({ stretches, isMap }: ChunkedSequence): object {
+  private joinChunks({ chunks, isMap }: ChunkedSequence): object {
     const emptyList: unknown[] = [];
     // Unlike `flat`, `concat` keeps holes.
-    const elements = emptyList.concat(...stretches.map((chunk) => this.elementsOf(chunk)));
+    const elements = emptyList.concat(...chunks.map((chunk) => this.elementsOf(chunk)));
     return new Sequence(elements, isMap).expand();
   }
 

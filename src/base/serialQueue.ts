@@ -4,12 +4,12 @@ export class SerialQueue {
   #pendingCount = 0;
 
   /** True while another task is waiting in the queue. */
-  get contended(): boolean {
+  get isContended(): boolean {
     return this.#pendingCount > 0;
   }
 
   /** Runs `work` after all work that was given earlier, and returns its result. */
-  take<Result>(work: () => Promise<Result>): Promise<Result> {
+  enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
     this.#pendingCount += 1;
     const result = this.#last.then(() => {
       this.#pendingCount -= 1;

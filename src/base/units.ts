@@ -29,21 +29,21 @@ export const NEVER = Number.MAX_SAFE_INTEGER as Micros;
 export const ZERO = 0 as Micros;
 
 /** The time `b` after `a`, or the sum of two durations; never more than {@link NEVER}. */
-export function after(a: Micros, b: Micros): Micros {
+export function addTime(a: Micros, b: Micros): Micros {
   const sum = a + b;
   return (sum >= NEVER ? NEVER : sum) as Micros;
 }
 
 /** The duration from `from` to `to`, negative when `to` is earlier. */
-export function between(from: Micros, to: Micros): Micros {
+export function timeBetween(from: Micros, to: Micros): Micros {
   return (to - from) as Micros;
 }
 
-export function earlier(a: Micros, b: Micros): Micros {
+export function minTime(a: Micros, b: Micros): Micros {
   return a < b ? a : b;
 }
 
-export function later(a: Micros, b: Micros): Micros {
+export function maxTime(a: Micros, b: Micros): Micros {
   return a > b ? a : b;
 }
 

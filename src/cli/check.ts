@@ -98,7 +98,7 @@ function main(args: readonly string[]): number {
   }
   const end = performance.now() + 1_000 * seconds;
   const isOver = () => performance.now() > end;
-  const verdict = checkHistory(history.operations, { ...history.beginning, isOver });
+  const verdict = checkHistory(history.operations, { ...history.initialState, isOver });
   console.log(formatHistoryVerdict(verdict, history, isOver()));
   if (verdict.linearizable === undefined) return 3;
   return verdict.linearizable ? 0 : 1;

@@ -1,6 +1,6 @@
 /** Reads the command line of `npm run check`. */
 import { InputError } from "./exit.ts";
-import { type CliOptions, formatHelpPage, formatInvocation, HELP_ADVICE, readArguments } from "./help.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, readArguments, SEE_HELP_SUFFIX } from "./help.ts";
 import { abbreviateValue } from "./histories/abbreviate.ts";
 import { UNKNOWN_INITIAL_VALUE } from "./histories/historyFile.ts";
 
@@ -16,19 +16,19 @@ const MAX_SECONDS = 1_000_000;
 export const CHECK_OPTIONS = {
   initial: {
     value: "VALUE",
-    about: `initial value of every register, or "${UNKNOWN_INITIAL_VALUE}" if it is unknown`,
+    description: `initial value of every register, or "${UNKNOWN_INITIAL_VALUE}" if it is unknown`,
     default: "nil for a Jepsen history; the data set's items for a history from sim",
   },
-  seconds: { value: "N", about: `time limit in seconds, up to ${MAX_SECONDS}`, default: DEFAULT_SECONDS },
+  seconds: { value: "N", description: `time limit in seconds, up to ${MAX_SECONDS}`, default: DEFAULT_SECONDS },
 } satisfies CliOptions;
 
 export const CHECK_HELP = formatHelpPage({
   usage: `${formatInvocation("check")} HISTORY [options]`,
-  about:
+  description:
     'Check whether a history of reads and writes is linearizable. HISTORY is a file written by "sim --history", or by a Jepsen register test (history.edn, history.txt, jepsen.log or JSON). It may be gzipped.',
   groups: [{ heading: "Options", options: CHECK_OPTIONS }],
   example: `${formatInvocation("sim")} split-brain --history history.jsonl\n${formatInvocation("check")} history.jsonl`,
-  more: `Exit codes
+  footer: `Exit codes
   0  linearizable
   1  not linearizable
   2  invalid input
@@ -49,7 +49,7 @@ function parseSeconds(text = String(DEFAULT_SECONDS)): number {
 export function readCheckOptions(args: readonly string[]): CheckOptions {
   const { values, positionals } = readArguments(args, CHECK_OPTIONS, { allowPositionals: true });
   const [path, extraArgument] = positionals;
-  if (path === undefined) throw new InputError(`Missing history: give the file to check${HELP_ADVICE}`);
+  if (path === undefined) throw new InputError(`Missing history: give the file to check${SEE_HELP_SUFFIX}`);
   if (extraArgument !== undefined)
     throw new InputError(`Unexpected argument ${abbreviateValue(extraArgument)}: check reads one history at a time.`);
   return { path, initial: values.initial, seconds: parseSeconds(values.seconds) };

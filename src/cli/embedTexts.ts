@@ -2,7 +2,7 @@
 import { formatCount } from "../base/formatText.ts";
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
-import { describeCutTexts, embedTextFile, type TextFile } from "../data/texts/textFile.ts";
+import { describeTruncatedTexts, embedTextFile, type TextFile } from "../data/texts/textFile.ts";
 import { reportProblem } from "./exit.ts";
 
 const PROGRESS_INTERVAL_MS = 500;
@@ -37,7 +37,7 @@ export async function embedTexts(
   file: Pick<TextFile, "source" | "ids" | "texts">,
   embedder: TextEmbedder,
 ): Promise<LoadedTable> {
-  const { table, cutCount } = await embedTextFile(file, embedder, createProgressLine(file.texts.length));
-  printNotes(file.source.file, [describeCutTexts(cutCount)]);
+  const { table, truncatedCount } = await embedTextFile(file, embedder, createProgressLine(file.texts.length));
+  printNotes(file.source.file, [describeTruncatedTexts(truncatedCount)]);
   return table;
 }

@@ -40,29 +40,29 @@ function print(
   trials: readonly Trial[],
   format: OutputFormat,
 ): number {
-  const { text, beside } = formatExperimentResults(spec, reporter, trials, format, process.stdout.isTTY);
+  const { text, sideNote } = formatExperimentResults(spec, reporter, trials, format, process.stdout.isTTY);
   warn(reporter.listRunWarnings?.(splitByCase(spec, reporter.cases, trials)) ?? []);
   process.stdout.write(text);
-  if (beside !== undefined) console.error(beside);
+  if (sideNote !== undefined) console.error(sideNote);
   return 0;
 }
 
 async function merge(files: readonly string[], format: OutputFormat): Promise<number> {
   const { order, trials } = mergeParts(files);
-  const { open, tell = open } = getExperiment(order.experiment);
-  return print(order, await tell(order.flags, order.subject), trials, format);
+  const { open, createReporter = open } = getExperiment(order.experiment);
+  return print(order, await createReporter(order.flags, order.subject), trials, format);
 }
 
 async function main(args: readonly string[]): Promise<number> {
   const request = readExperimentOptions(args);
   if (request.kind === "merge") return await merge(request.files, request.format);
-  const { order } = request;
-  const prepared = await getExperiment(order.experiment).open(order.flags, order.subject);
+  const { spec } = request;
+  const prepared = await getExperiment(spec.experiment).open(spec.flags, spec.subject);
   warn(prepared.warnings ?? []);
-  const trialCount = order.trials * prepared.cases.length;
-  if (request.kind === "run") return print(order, prepared, await runTrials(order, 0, trialCount), request.format);
-  const trials = await runTrials(order, ...getPartRange(request.share, trialCount));
-  process.stdout.write(serialisePart(order, prepared.inputs, request.share, trials));
+  const trialCount = spec.trials * prepared.cases.length;
+  if (request.kind === "run") return print(spec, prepared, await runTrials(spec, 0, trialCount), request.format);
+  const trials = await runTrials(spec, ...getPartRange(request.part, trialCount));
+  process.stdout.write(serialisePart(spec, prepared.inputs, request.part, trials));
   return 0;
 }
 

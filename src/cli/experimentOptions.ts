@@ -19,21 +19,21 @@ export type OutputFormat = "text" | "json" | "csv" | "markdown";
 
 /** The work that the command line asks for: a whole experiment, one part of it, or the merging of parts. */
 export type ExperimentRequest =
-  | { readonly kind: "run"; readonly order: ExperimentSpec; readonly format: OutputFormat }
-  | { readonly kind: "part"; readonly order: ExperimentSpec; readonly share: ExperimentPart }
+  | { readonly kind: "run"; readonly spec: ExperimentSpec; readonly format: OutputFormat }
+  | { readonly kind: "part"; readonly spec: ExperimentSpec; readonly part: ExperimentPart }
   | { readonly kind: "merge"; readonly files: readonly string[]; readonly format: OutputFormat };
 
 export const EXPERIMENT_OPTIONS = {
-  trials: { value: "N", about: `number of runs for each case, each with the next seed, from 1 to ${MAX_TRIALS}` },
-  seeds: { value: "N", about: "the same as --trials" },
-  seed: { value: "N", about: "the first seed, from 0 to 4294967295", default: 1 },
-  json: { about: "print one JSON object instead of text" },
-  csv: { about: "print CSV, with one row for each case" },
-  markdown: { about: "print a Markdown table" },
-  part: { value: "K/N", about: "run only part K of N, and print its trials for --merge" },
+  trials: { value: "N", description: `number of runs for each case, each with the next seed, from 1 to ${MAX_TRIALS}` },
+  seeds: { value: "N", description: "the same as --trials" },
+  seed: { value: "N", description: "the first seed, from 0 to 4294967295", default: 1 },
+  json: { description: "print one JSON object instead of text" },
+  csv: { description: "print CSV, with one row for each case" },
+  markdown: { description: "print a Markdown table" },
+  part: { value: "K/N", description: "run only part K of N, and print its trials for --merge" },
 } satisfies CliOptions;
 
-export const MERGE_OPTION = { about: "combine the output of all --part runs; use it in place of a name" };
+export const MERGE_OPTION = { description: "combine the output of all --part runs; use it in place of a name" };
 const HELP_FOOTER =
   "Exit codes: 0 on success, 2 for invalid input. Progress is printed to stderr.\nSee docs/reference/cli.md for the output, and docs/concepts/validation.md for published results.";
 
@@ -42,10 +42,10 @@ export function formatExperimentHelp(name: string | undefined): string {
   const call = formatInvocation("experiment");
   const chosenExperiment = experiments.find((experiment) => experiment.name === name);
   if (chosenExperiment === undefined) {
-    const names = layOutLabelled(experiments.map((experiment) => [`  ${experiment.name}`, [experiment.about]]));
+    const names = layOutLabelled(experiments.map((experiment) => [`  ${experiment.name}`, [experiment.description]]));
     return formatHelpPage({
       usage: `${call} <name> [options]`,
-      about: [
+      description: [
         "Runs an experiment with many seeds, on all cores. Add --help after a name to see its own options.",
         "",
         "Experiments",
@@ -55,13 +55,13 @@ export function formatExperimentHelp(name: string | undefined): string {
         { heading: "Common options", options: { ...EXPERIMENT_OPTIONS, merge: { ...MERGE_OPTION, value: "FILES" } } },
       ],
       example: `${call} compare two-am --set "cluster.mode=async,quorum"`,
-      more: HELP_FOOTER,
+      footer: HELP_FOOTER,
     });
   }
-  const { subject, about, details, flags, trials, example } = chosenExperiment;
+  const { subject, description, details, flags, trials, example } = chosenExperiment;
   return formatHelpPage({
     usage: [call, name, subject, "[options]"].filter(Boolean).join(" "),
-    about: [about, details].filter(Boolean).join("\n\n"),
+    description: [description, details].filter(Boolean).join("\n\n"),
     groups: [
       {
         heading: "Options",
@@ -69,7 +69,7 @@ export function formatExperimentHelp(name: string | undefined): string {
       },
     ],
     example: `${call} ${name} ${example}`,
-    more: HELP_FOOTER,
+    footer: HELP_FOOTER,
   });
 }
 
@@ -124,10 +124,10 @@ function readRun(experiment: Experiment, args: readonly string[]): ExperimentReq
   );
   const spec = { experiment: experiment.name, subject, flags, trials, seed };
   const format = parseFormat(values);
-  if (values.part === undefined) return { kind: "run", order: spec, format };
+  if (values.part === undefined) return { kind: "run", spec, format };
   if (format !== "text")
     throw new InputError(`--${format}: cannot be combined with --part. Choose the format when you run --merge.`);
-  return { kind: "part", order: spec, share: parsePart(values.part) };
+  return { kind: "part", spec, part: parsePart(values.part) };
 }
 
 /** Throws an {@link InputError} for invalid arguments. */

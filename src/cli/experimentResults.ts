@@ -6,8 +6,8 @@ import { formatMarkdownResult, formatTextTable } from "./resultTable.ts";
 import type { ExperimentSpec } from "./trialMessages.ts";
 
 interface Result {
-  readonly one: ReportedCase;
-  readonly found: object;
+  readonly reportedCase: ReportedCase;
+  readonly summary: object;
 }
 
 function formatValue(value: unknown): string {
@@ -16,20 +16,29 @@ function formatValue(value: unknown): string {
 }
 
 function formatPlain(results: readonly Result[]): string {
-  const names = results.flatMap(({ found }) => Object.keys(found));
+  const names = results.flatMap(({ summary }) => Object.keys(summary));
   const width = Math.max(18, ...names.map((name) => name.length));
-  const lines = results.flatMap(({ one, found }) => [
-    one.label,
-    ...Object.entries(found).map(([name, value]) => `  ${name.padEnd(width)} ${formatValue(value)}`),
+  const lines = results.flatMap(({ reportedCase, summary }) => [
+    reportedCase.label,
+    ...Object.entries(summary).map(([name, value]) => `  ${name.padEnd(width)} ${formatValue(value)}`),
   ]);
   return `${lines.join("\n")}\n`;
 }
 
 /** A table for an experiment that has no layout of its own. */
 function buildDefaultTable(results: readonly Result[]): ResultTable {
-  const names = [...new Set(results.flatMap(({ found }) => Object.keys(found)))];
-  const rows = names.map((name) => [name, ...results.map(({ found }) => formatValue(Reflect.get(found, name) ?? "-"))]);
-  return { header: [["Case", ...results.map(({ one }) => one.label)]], rows, notes: [], conclusion: "", findings: [] };
+  const names = [...new Set(results.flatMap(({ summary }) => Object.keys(summary)))];
+  const rows = names.map((name) => [
+    name,
+    ...results.map(({ summary }) => formatValue(Reflect.get(summary, name) ?? "-")),
+  ]);
+  return {
+    header: [["Case", ...results.map(({ reportedCase }) => reportedCase.label)]],
+    rows,
+    notes: [],
+    conclusion: "",
+    findings: [],
+  };
 }
 
 function formatJson(
@@ -41,8 +50,13 @@ function formatJson(
   const end = conclusion === undefined ? {} : { conclusion };
   const summary =
     results.length === 1
-      ? firstResult?.found
-      : { cases: results.map(({ one, found: caseSummary }) => ({ case: one.label, ...caseSummary })) };
+      ? firstResult?.summary
+      : {
+          cases: results.map(({ reportedCase, summary: caseSummary }) => ({
+            case: reportedCase.label,
+            ...caseSummary,
+          })),
+        };
   return `${JSON.stringify({ experiment, seed, ...summary, ...end })}\n`;
 }
 
@@ -57,14 +71,17 @@ function csvValue(value: unknown): CsvValue {
 }
 
 function formatCsvResults(results: readonly Result[], trailingFields: readonly string[]): string {
-  const fields = [...new Set(results.flatMap(({ found }) => Object.keys(found)))];
+  const fields = [...new Set(results.flatMap(({ summary }) => Object.keys(summary)))];
   const names = [...fields.filter((name) => !trailingFields.includes(name)), ...trailingFields];
   const settingsOf = ({ settings = [], label }: ReportedCase) =>
     settings.length > 0 ? settings : ([["case", label]] as const);
-  const head = results.slice(0, 1).flatMap(({ one }) => settingsOf(one).map(([key]) => key));
-  const rows = results.map(({ one, found }) => {
-    const values = new Map<string, unknown>(Object.entries(found));
-    return [...settingsOf(one).map(([, value]) => value), ...names.map((name) => csvValue(values.get(name) ?? null))];
+  const head = results.slice(0, 1).flatMap(({ reportedCase }) => settingsOf(reportedCase).map(([key]) => key));
+  const rows = results.map(({ reportedCase, summary }) => {
+    const values = new Map<string, unknown>(Object.entries(summary));
+    return [
+      ...settingsOf(reportedCase).map(([, value]) => value),
+      ...names.map((name) => csvValue(values.get(name) ?? null)),
+    ];
   });
   return formatCsv([[...head, ...names.map(columnName)], ...rows]);
 }
@@ -85,15 +102,15 @@ export function formatExperimentResults(
   trials: readonly Trial[],
   format: OutputFormat,
   isTerminal = false,
-): { readonly text: string; readonly beside?: string } {
+): { readonly text: string; readonly sideNote?: string } {
   const byCase = splitByCase(spec, cases, trials);
   const results = cases.map((reportedCase, index) => ({
-    one: reportedCase,
-    found: reportedCase.summarise(byCase[index] ?? []),
+    reportedCase,
+    summary: reportedCase.summarise(byCase[index] ?? []),
   }));
   const conclusion = conclude?.(byCase);
   if (format === "json") return { text: formatJson(spec, results, conclusion) };
-  const conclusionFields = conclusion === undefined ? {} : { beside: conclusion };
+  const conclusionFields = conclusion === undefined ? {} : { sideNote: conclusion };
   if (format === "csv") return { text: formatCsvResults(results, trailingFields), ...conclusionFields };
   if (format === "text" && isTerminal && tabulateForTerminal !== undefined)
     return { text: formatTextTable(tabulateForTerminal(byCase)) };

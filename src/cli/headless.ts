@@ -1,15 +1,15 @@
 /** Runs a scenario without the page, as fast as possible, and reports on it. */
 
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { nameOf } from "../base/ids.ts";
-import { after, type Micros, micros, NEVER, toSeconds, ZERO } from "../base/units.ts";
+import { addTime, type Micros, micros, NEVER, toSeconds, ZERO } from "../base/units.ts";
 import { datasetByName } from "../data/datasets/dataset.ts";
 import type { ScenarioRun } from "../data/scenarios/scenario.ts";
 import { HostedRun } from "../host/hostedRun.ts";
 import { HostedShardedRun } from "../host/hostedShardedRun.ts";
 import { PortHost, serveReplica, type WorkerPort, type WorkerProvider } from "../host/portHost.ts";
 import type { Run } from "../model/cluster/run.ts";
-import { isAtMoment, isShortOfMoment, stepToMoment } from "../model/cluster/runMoment.ts";
+import { isAtMoment, isBeforeMoment, stepToMoment } from "../model/cluster/runMoment.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import { createRun, replay } from "../model/history/replay.ts";
 import { combineObservers, type Observer } from "../model/observers/combineObservers.ts";
@@ -127,8 +127,8 @@ function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Obser
     ]);
     return { state, lines, observer: { fact } };
   });
-  const first = present(clusters[0], "a cluster");
-  const ofShard = (shard: number) => present(clusters[shard], "a shard").observer;
+  const first = assertDefined(clusters[0], "a cluster");
+  const ofShard = (shard: number) => assertDefined(clusters[shard], "a shard").observer;
   const isSharded = run instanceof ShardedRun;
   const ignoredActions: string[] = [];
   if (isSharded) {
@@ -140,7 +140,7 @@ function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Obser
   const reportNow = measureRun(run, scenario.title, [isSharded ? { ofShard } : first.observer, ...extraObservers]);
   const start = performance.now();
   return () => {
-    for (const observer of extraObservers) observer.finished?.();
+    for (const observer of extraObservers) observer.onFinish?.();
     const clusterWarnings = clusters.flatMap(({ state, lines }, shard) => {
       const rebuild = isSharded
         ? run.sharded.state.healing.rebuilds.find((candidate) => candidate.shard === shard)
@@ -165,7 +165,7 @@ function createStopHook(run: Run, end: RunMoment, listener: RunProgressListener 
   let nextReportAt = ZERO;
   return () => {
     if (listener !== undefined && run.at >= nextReportAt) {
-      nextReportAt = after(run.at, micros(end.at / 1_000));
+      nextReportAt = addTime(run.at, micros(end.at / 1_000));
       listener(run.at);
     }
     return end.hash !== undefined && isAtMoment(run, end);
@@ -186,7 +186,7 @@ export function runScenario(
   for (const timedCommand of commands) {
     run.runUntil(timedCommand.at, shouldStop);
     if (isAtMoment(run, end)) return finish();
-    run.take(timedCommand);
+    run.applyCommand(timedCommand);
     if (isAtMoment(run, end)) return finish();
   }
   run.runUntil(until, shouldStop);
@@ -211,13 +211,13 @@ export async function runScenarioOverChannels(
     const run =
       startedRun instanceof ShardedRun
         ? new HostedShardedRun(hosts, scheduling, inputs, startedRun)
-        : new HostedRun(present(hosts[0], "a host"), scheduling, inputs, startedRun);
+        : new HostedRun(assertDefined(hosts[0], "a host"), scheduling, inputs, startedRun);
     const finish = measure(scenario, startedRun, extraObservers);
     await run.handOver();
     // The hosted run shares its state with `startedRun`.
     const shouldStop = createStopHook(startedRun, end, listener);
     if (!isAtMoment(startedRun, end)) await run.advance(until, shouldStop);
-    while (isShortOfMoment(startedRun, end)) await run.step(NEVER, shouldStop);
+    while (isBeforeMoment(startedRun, end)) await run.step(NEVER, shouldStop);
     return finish();
   } finally {
     for (const host of hosts) host.close();

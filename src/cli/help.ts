@@ -8,10 +8,10 @@ import { layOutLabelled, wrapAtSpaces } from "./textLayout.ts";
 interface Option {
   /** Placeholder for the value in the help text, such as `N`. */
   readonly value?: string;
-  readonly about: string;
+  readonly description: string;
   /** What applies when the option is omitted, as shown in the help text. */
   readonly default?: string | number;
-  readonly repeats?: boolean;
+  readonly isRepeatable?: boolean;
 }
 
 /** Options by name, without the dashes. */
@@ -19,12 +19,12 @@ export type CliOptions = Readonly<Record<string, Option>>;
 
 interface Help {
   readonly usage: string;
-  readonly about: string;
+  readonly description: string;
   readonly groups: readonly { readonly heading: string; readonly options: CliOptions }[];
   /** Lines that are printed under "Example", indented but never wrapped. */
   readonly example?: string;
   /** Exit codes, and the page with more information. */
-  readonly more: string;
+  readonly footer: string;
 }
 
 /** How a user starts `command`: an npm script in the source tree, `npx` for the package. */
@@ -35,9 +35,9 @@ export function formatInvocation(command: string): string {
 }
 
 /** The end of an error message about how a command was called. */
-export const HELP_ADVICE = ". Use --help to see the options and an example.";
+export const SEE_HELP_SUFFIX = ". Use --help to see the options and an example.";
 
-const HELP: CliOptions = { help: { about: "show this help and exit" } };
+const HELP: CliOptions = { help: { description: "show this help and exit" } };
 
 /** The options that were given: true for a switch, else the text. A repeated option has one line for each value. */
 export type ParsedOptions<Options extends CliOptions> = {
@@ -48,11 +48,11 @@ export type ParsedOptions<Options extends CliOptions> = {
 export function readArguments<Options extends CliOptions>(
   args: readonly string[],
   options: Options,
-  { allowPositionals = false, advice = HELP_ADVICE } = {},
+  { allowPositionals = false, advice = SEE_HELP_SUFFIX } = {},
 ): { readonly values: ParsedOptions<Options>; readonly positionals: readonly string[] } {
   const kinds = Object.entries(options).map(
-    ([name, { value, repeats = false }]) =>
-      [name, { type: value === undefined ? "boolean" : "string", multiple: repeats }] as const,
+    ([name, { value, isRepeatable = false }]) =>
+      [name, { type: value === undefined ? "boolean" : "string", multiple: isRepeatable }] as const,
   );
   try {
     const parsed = parseArgs({ args: [...args], options: Object.fromEntries(kinds), allowPositionals });
@@ -71,7 +71,7 @@ function formatOptions(options: CliOptions): readonly string[] {
   return layOutLabelled(
     Object.entries(options).map(([name, option]) => [
       option.value === undefined ? `  --${name}` : `  --${name} ${option.value}`,
-      [option.default === undefined ? option.about : `${option.about} (default: ${option.default})`],
+      [option.default === undefined ? option.description : `${option.description} (default: ${option.default})`],
     ]),
   );
 }
@@ -82,10 +82,10 @@ function wrapProse(text: string): string {
 }
 
 /** The text that a command prints for `--help`. The last group of options also lists `--help` itself. */
-export function formatHelpPage({ usage, about, groups, example, more }: Help): string {
+export function formatHelpPage({ usage, description, groups, example, footer }: Help): string {
   const tables = groups.map(({ heading, options }, index) =>
     [heading, ...formatOptions(index === groups.length - 1 ? { ...options, ...HELP } : options)].join("\n"),
   );
   const examples = example === undefined ? [] : [`Example\n${example.replace(/^(?=.)/gm, "  ")}`];
-  return `${[`Usage: ${usage}`, wrapProse(about), ...tables, ...examples, wrapProse(more)].join("\n\n")}\n`;
+  return `${[`Usage: ${usage}`, wrapProse(description), ...tables, ...examples, wrapProse(footer)].join("\n\n")}\n`;
 }

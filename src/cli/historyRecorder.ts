@@ -1,6 +1,6 @@
 /** Writes the operations of a run's clients as JSON Lines, for a linearizability checker. */
 import { nameOf } from "../base/ids.ts";
-import { later, ZERO } from "../base/units.ts";
+import { maxTime, ZERO } from "../base/units.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
 import { type OperationEvent, OperationRecorder } from "../model/observers/guarantees/operationRecorder.ts";
 import { shardName } from "../model/protocol/shards/shards.ts";
@@ -31,7 +31,7 @@ export class HistoryRecorder {
     this.observer = {
       ...this.#observeCluster(""),
       ofShard: (shard) => this.#observeCluster(`${shardName(shard)}.`),
-      finished: () => {
+      onFinish: () => {
         for (const line of this.#heldLines.splice(0)) this.#write(line);
         for (const line of this.#postponedLines.splice(0)) this.#write(line, this.#latestTime);
       },
@@ -62,7 +62,7 @@ export class HistoryRecorder {
         info.isWithdrawn = true;
         this.#add({ ...info.fields, type: "ok", time });
       },
-      restored: () => {
+      onRestore: () => {
         restores = (restores ?? 0) + 1;
         unknownWrites.clear();
       },
@@ -71,7 +71,7 @@ export class HistoryRecorder {
 
   #add(fields: HeldLine["fields"]): HeldLine {
     const line = { fields, isWithdrawn: false };
-    this.#latestTime = later(this.#latestTime, fields.time);
+    this.#latestTime = maxTime(this.#latestTime, fields.time);
     if (fields.type === "info" || this.#heldLines.length > 0) this.#heldLines.push(line);
     else this.#write(line);
     if (this.#heldLines.length >= this.#maxHeldLines) {

@@ -5,26 +5,26 @@ import { reportProblem, runCommand } from "./exit.ts";
 import { SERVE_HELP, serve } from "./serve.ts";
 
 interface Command {
-  readonly about: string;
+  readonly description: string;
   /** Loads the script of the command, which reads the arguments of the process. */
   readonly run: () => Promise<unknown>;
 }
 
 const commands: Readonly<Record<string, Command>> = {
-  sim: { about: "simulate a scenario and report data loss, outages and latency", run: () => import("./sim.ts") },
-  drill: { about: "test a cluster against standard failures", run: () => import("./drill.ts") },
+  sim: { description: "simulate a scenario and report data loss, outages and latency", run: () => import("./sim.ts") },
+  drill: { description: "test a cluster against standard failures", run: () => import("./drill.ts") },
   experiment: {
-    about: "compare settings, or run a built-in experiment, over many seeds",
+    description: "compare settings, or run a built-in experiment, over many seeds",
     run: () => import("./experiment.ts"),
   },
-  search: { about: "find nearest neighbours in a file of texts or vectors", run: () => import("./search.ts") },
-  model: { about: "download the model that searches your texts by meaning", run: () => import("./model.ts") },
-  check: { about: "check whether a history of operations is linearizable", run: () => import("./check.ts") },
+  search: { description: "find nearest neighbours in a file of texts or vectors", run: () => import("./search.ts") },
+  model: { description: "download the model that searches your texts by meaning", run: () => import("./model.ts") },
+  check: { description: "check whether a history of operations is linearizable", run: () => import("./check.ts") },
 };
 
 function help(): string {
   const width = Math.max(...Object.keys(commands).map((name) => name.length));
-  const lines = Object.entries(commands).map(([name, { about }]) => `  ${name.padEnd(width)}  ${about}`);
+  const lines = Object.entries(commands).map(([name, { description }]) => `  ${name.padEnd(width)}  ${description}`);
   return `${SERVE_HELP}\nOther commands (add --help after a command to see its options)\n${lines.join("\n")}\n`;
 }
 

@@ -24,8 +24,8 @@ function needsDownload(folder: string, file: ModelFile): boolean {
   return true;
 }
 
-async function waitToRetry({ status, seconds, number }: Retry): Promise<void> {
-  console.error(`  The hub answered with status ${status}. Retry ${number} of ${MAX_RETRIES} is in ${seconds} s.`);
+async function waitToRetry({ status, seconds, attempt }: Retry): Promise<void> {
+  console.error(`  The hub answered with status ${status}. Retry ${attempt} of ${MAX_RETRIES} is in ${seconds} s.`);
   await sleep(seconds * 1_000);
 }
 

@@ -11,17 +11,17 @@ const DEFAULT_ENDPOINT = "https://huggingface.co";
 export const MODEL_OPTIONS = {
   dir: {
     value: "FOLDER",
-    about: "download into this folder",
+    description: "download into this folder",
     default: "REPLICASCOPE_MODEL_DIR, or your cache folder",
   },
 } satisfies CliOptions;
 
 export const MODEL_HELP = formatHelpPage({
   usage: `${formatInvocation("model")} [options]`,
-  about: `Download the embedding model ${MODEL_REPOSITORY} (24 MB), which searches your own texts by meaning. It is made for English. Set HF_ENDPOINT to use a mirror of ${DEFAULT_ENDPOINT}, HTTPS_PROXY to use a proxy, and HF_TOKEN to sign in.`,
+  description: `Download the embedding model ${MODEL_REPOSITORY} (24 MB), which searches your own texts by meaning. It is made for English. Set HF_ENDPOINT to use a mirror of ${DEFAULT_ENDPOINT}, HTTPS_PROXY to use a proxy, and HF_TOKEN to sign in.`,
   groups: [{ heading: "Options", options: MODEL_OPTIONS }],
   example: `${formatInvocation("model")} --dir dist/model`,
-  more: `Exit codes
+  footer: `Exit codes
   0  the model is ready
   2  invalid input or token, a wrong file, or a folder that cannot be written
   3  the hub is unavailable

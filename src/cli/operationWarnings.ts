@@ -37,11 +37,11 @@ interface QuorumStatus {
 function measureQuorumFrom(state: ClusterState, id: ReplicaId | undefined): QuorumStatus {
   const reachable = id === undefined ? [] : filterReachable(state, id, listRunningReplicas(state));
   const members = (id && state.members[slotOf(id)]?.status.members) ?? committedMembers(state);
-  const { among, needed, reached } = tallyQuorum(
+  const { electorate, needed, count } = tallyQuorum(
     quorumRulesOf(state.config.cluster, members).membershipQuorum(),
     reachable,
   );
-  return { voters: among, needed, availableVoters: reached, reachable };
+  return { voters: electorate, needed, availableVoters: count, reachable };
 }
 
 function measureQuorum(state: ClusterState): QuorumStatus {
@@ -109,7 +109,7 @@ function explainControllerWait(state: ClusterState, { needed, availableVoters }:
   if (group !== undefined && group.leader === undefined)
     return group.members.some(({ status }) => status === "wiped")
       ? 'The controller has lost its majority, and a wiped member has no vote. Rebuild it with "restartController".'
-      : `The controller has lost its majority. Restart or reconnect members until ${group.needed} of ${group.members.length} are together.`;
+      : `The controller has lost its majority. Restart or reconnect members until ${group.majoritySize} of ${group.members.length} are together.`;
   const eligibleReplicas = listRunningReplicas(state).filter((id) => controllerFacts.eligible.includes(id));
   if (controllerFacts.eligible.length === 0) return 'No replica is in sync. Choose a leader with "promote".';
   if (eligibleReplicas.length === 0)
@@ -121,10 +121,10 @@ function explainControllerWait(state: ClusterState, { needed, availableVoters }:
 }
 
 /** The warning for a shard that has no majority because the replica that healing made a voter has failed. */
-function describeStalledHealing(quorum: QuorumStatus, { copy, from, to }: Rebuild): string | undefined {
+function describeStalledHealing(quorum: QuorumStatus, { replica, from, to }: Rebuild): string | undefined {
   const { voters, needed, availableVoters, reachable } = quorum;
-  const isNewVoterAway = voters.includes(copy) && !reachable.includes(copy);
-  const hadMajority = isMajorityOf([voters.filter((id) => id !== copy)], reachable);
+  const isNewVoterAway = voters.includes(replica) && !reachable.includes(replica);
+  const hadMajority = isMajorityOf([voters.filter((id) => id !== replica)], reachable);
   if (!isNewVoterAway || availableVoters >= needed || !hadMajority) return undefined;
   const [failed, replacement] = [machineName(from), machineName(to)];
   return (
@@ -163,7 +163,7 @@ export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undef
     : ` (${formatQuorum(quorum.voters.length, quorum.needed, quorum.availableVoters)})`;
   const purpose =
     rebuild === undefined ? "" : ` (healing from ${machineName(rebuild.from)} to ${machineName(rebuild.to)})`;
-  return groupRequestsByAction(state.group.orders).map((requests, position) => {
+  return groupRequestsByAction(state.group.requests).map((requests, position) => {
     const [currentRequest] = requests;
     const isQueued =
       position > 0 && (currentRequest?.kind === "restarts" || state.config.cluster.rules.oneChangeAtATime);
@@ -195,11 +195,11 @@ function describePendingRestart(remaining: readonly string[]): string {
 
 function explainRestartWait({ restarts, machines }: ShardedState): string {
   if (restarts?.phase === "spares") return "Stopping another machine would leave a shard without a quorum.";
-  if (restarts?.phase !== "catchesUp" || restarts.turn.length === 0) return RUN_LONGER;
-  const crashedMachines = machines.filter(({ id, isUp }) => !isUp && restarts.turn.includes(id)).map(({ id }) => id);
+  if (restarts?.phase !== "catchesUp" || restarts.batch.length === 0) return RUN_LONGER;
+  const crashedMachines = machines.filter(({ id, isUp }) => !isUp && restarts.batch.includes(id)).map(({ id }) => id);
   return crashedMachines.length > 0
     ? `It was waiting for ${formatList(crashedMachines.map(machineName))}, which had crashed.`
-    : `It was waiting for ${formatList(restarts.turn.map(machineName))} to catch up.`;
+    : `It was waiting for ${formatList(restarts.batch.map(machineName))} to catch up.`;
 }
 
 /** Warnings for a sharded cluster's unfinished rolling restart, machine removals and replica moves. */
@@ -207,7 +207,7 @@ export function listPendingMachineWork(state: ShardedState): readonly string[] {
   const { restarts, machines, table } = state;
   const warnings: string[] = [];
   if (restarts !== undefined) {
-    warnings.push(`${describePendingRestart(restarts.open.map(machineName))} ${explainRestartWait(state)}`);
+    warnings.push(`${describePendingRestart(restarts.pendingMachines.map(machineName))} ${explainRestartWait(state)}`);
   }
   const leavingMachines = machines.filter(({ isLeaving }) => isLeaving).map(({ id }) => id);
   for (const id of leavingMachines) {

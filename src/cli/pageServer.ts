@@ -76,7 +76,7 @@ export function createPageServer(files: ReadonlyMap<string, Uint8Array>, classSe
   const server = createServer((request, response) => {
     const { method, url = "", headers: requestHeaders } = request;
     const [requestPath = ""] = url.split(/[?#]/, 1);
-    if (classServer?.takes(requestPath, request, response) === true || answerModelRequest(request, response)) return;
+    if (classServer?.handle(requestPath, request, response) === true || answerModelRequest(request, response)) return;
     const path = PAGES.get(requestPath) ?? requestPath;
     const file = files.get(path);
     const location = redirectTypo(requestPath);

@@ -36,7 +36,7 @@ export class TerminalProgress {
   }
 
   /** Updates the line. `getText` is called only when an update is due. */
-  tell(getText: () => string): void {
+  update(getText: () => string): void {
     const now = this.#clock();
     if (now < this.#nextUpdateAt) return;
     this.#nextUpdateAt = now + PROGRESS_INTERVAL_MS;
@@ -86,7 +86,7 @@ export async function runSeeds(
     const scenario = { ...baseScenario, config: { ...baseScenario.config, seed: baseScenario.config.seed + index } };
     const runLabel = seeds === undefined ? "" : `Run ${index + 1} of ${seeds}: `;
     const { report, leftOut } = await run(scenario, observers, (now) =>
-      progress.tell(() => `${runLabel}${Math.floor(toSeconds(now))} of ${end} seconds simulated`),
+      progress.update(() => `${runLabel}${Math.floor(toSeconds(now))} of ${end} seconds simulated`),
     );
     reports.push(report);
     const puzzle = combineEvaluations(validatePuzzleSolution(scenario));

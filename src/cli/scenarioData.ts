@@ -2,7 +2,7 @@
 import { dirname, join, resolve } from "node:path";
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { readDataFile } from "../data/importing/dataFile.ts";
-import { choicesIn } from "../data/importing/fileChoices.ts";
+import { pickFileChoices } from "../data/importing/fileChoices.ts";
 import { readImportFile } from "../data/importing/importFile.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/importing/savedVectors.ts";
 import {
@@ -39,7 +39,7 @@ function findSavedCopy(required: RequiredDataset, folders: readonly string[]): S
       readResult.table.data.digest === required.digest &&
       readResult.table.data.queryEmbedder === findTextEmbedder(required)
     ) {
-      printNotes(name, [readResult.taken]);
+      printNotes(name, [readResult.columnSummary]);
       return { table: readResult.table, warnings: [] };
     }
     printNotes(name, [readResult.ok ? "The file does not hold this run's vectors." : readResult.problem.message]);
@@ -48,19 +48,19 @@ function findSavedCopy(required: RequiredDataset, folders: readonly string[]): S
 }
 
 async function readVectorData(required: RequiredDataset, path: string, bytes: Uint8Array): Promise<ScenarioData> {
-  const readResult = await readDataFile(path, bytes, { ...choicesIn(required), wanted: required.digest });
+  const readResult = await readDataFile(path, bytes, { ...pickFileChoices(required), expectedDigest: required.digest });
   if (!readResult.ok) {
     const { message, hasTexts } = readResult.problem;
     throw new InputError(hasTexts ? `${message} To embed the file's texts, add ${EMBEDDER_ADVICE}` : message);
   }
-  const { table, taken, notes = [], doubt } = readResult;
+  const { table, columnSummary, notes = [], doubt } = readResult;
   checkMatch(required, table.data);
   const namedEmbedder = required.queryEmbedder && EMBEDDERS[required.queryEmbedder];
   if (namedEmbedder !== undefined && namedEmbedder.dimension !== table.data.dimension)
     throw new InputError(
       `The vectors have ${table.data.dimension} numbers, but ${namedEmbedder.label} gives ${namedEmbedder.dimension}. Remove "queryEmbedder".`,
     );
-  printNotes(required.file, [taken, ...notes]);
+  printNotes(required.file, [columnSummary, ...notes]);
   if (doubt === undefined) return { table, warnings: [] };
   const advice =
     doubt.textColumn === undefined
@@ -82,7 +82,7 @@ async function embedOnce(required: RequiredDataset, file: TextFile, embedder: Em
   const cachedTable = embeddedTables.get(key);
   if (cachedTable !== undefined) return cachedTable;
   const textEmbedder = await loadEmbedder(embedder);
-  printNotes(required.file, [file.taken, ...file.notes, `Embedding the texts with ${label}.`]);
+  printNotes(required.file, [file.columnSummary, ...file.notes, `Embedding the texts with ${label}.`]);
   const table = await embedTexts(file, textEmbedder);
   embeddedTables.set(key, table);
   return table;
@@ -92,7 +92,7 @@ async function readNamedFile(required: RequiredDataset, path: string): Promise<S
   const bytes = tryReadFile(path);
   if (typeof bytes === "string") throw new InputError(bytes);
   if (required.embedder === undefined) return readVectorData(required, path, bytes);
-  const readResult = await readImportFile(path, bytes, choicesIn(required));
+  const readResult = await readImportFile(path, bytes, pickFileChoices(required));
   if (!readResult.ok) throw new InputError(readResult.problem.message);
   const table =
     "textFile" in readResult ? await embedOnce(required, readResult.textFile, required.embedder) : readResult.table;

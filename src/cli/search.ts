@@ -39,9 +39,9 @@ async function main(args: readonly string[]): Promise<number> {
   const { items, queries, embedder, lacksModel = false } = inputs;
   installFastestKernel();
   const answers = findNearestRows(items, queries, options.k);
-  if (options.json && embedder !== undefined) console.error(EMBEDDER_LINES[embedder]);
+  if (options.isJson && embedder !== undefined) console.error(EMBEDDER_LINES[embedder]);
   if (lacksModel) console.error(`To search English texts by meaning, download the model with "${MODEL_COMMAND}".`);
-  process.stdout.write(`${formatResults(answers, inputs, options.json)}\n`);
+  process.stdout.write(`${formatResults(answers, inputs, options.isJson)}\n`);
   return 0;
 }
 

@@ -75,8 +75,8 @@ function describeProblem(problem: ReadProblem): string {
 /** Prints how the file was read, or throws its problem. */
 export function acceptVectors({ path }: SearchFile, readResult: DataFileResult): LoadedTable {
   if (!readResult.ok) throw new InputError(`${path}: ${describeProblem(readResult.problem)}`);
-  const { table, taken, notes = [], doubt } = readResult;
-  printNotes(path, [taken, ...notes]);
+  const { table, columnSummary, notes = [], doubt } = readResult;
+  printNotes(path, [columnSummary, ...notes]);
   if (doubt !== undefined) {
     const { message, textColumn } = doubt;
     const advice =
@@ -88,6 +88,6 @@ export function acceptVectors({ path }: SearchFile, readResult: DataFileResult):
 
 export function acceptFile(file: SearchFile, readResult: ImportResult): LoadedTable | TextFile {
   if (!("textFile" in readResult)) return acceptVectors(file, readResult);
-  printNotes(file.path, [readResult.textFile.taken, ...readResult.textFile.notes]);
+  printNotes(file.path, [readResult.textFile.columnSummary, ...readResult.textFile.notes]);
   return readResult.textFile;
 }

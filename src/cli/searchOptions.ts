@@ -1,17 +1,17 @@
 /** Reads the command line of `npm run search`. */
 
-import { choicesIn } from "../data/importing/fileChoices.ts";
+import { pickFileChoices } from "../data/importing/fileChoices.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
 import type { EmbedderName, FileChoices, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
 import { invalidFlagError, parseDigitsFlag } from "./flags.ts";
-import { type CliOptions, formatHelpPage, formatInvocation, HELP_ADVICE, readArguments } from "./help.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, readArguments, SEE_HELP_SUFFIX } from "./help.ts";
 
 export interface SearchOptions {
   readonly file: string;
   readonly queries: { readonly file: string } | { readonly texts: readonly string[] };
   readonly k: number;
-  readonly json: boolean;
+  readonly isJson: boolean;
   /** How to parse the data file and, where applicable, the query file. */
   readonly choices: FileChoices;
 }
@@ -19,50 +19,54 @@ export interface SearchOptions {
 const DEFAULT_K = 10;
 
 export const SEARCH_OPTIONS = {
-  file: { value: "PATH", about: "file of texts or vectors to search (required)" },
+  file: { value: "PATH", description: "file of texts or vectors to search (required)" },
   query: {
     value: "TEXT",
-    about: "text to search for; repeat the option or use several lines for several queries",
-    repeats: true,
+    description: "text to search for; repeat the option or use several lines for several queries",
+    isRepeatable: true,
   },
-  "query-file": { value: "PATH", about: "file of query texts or vectors, instead of --query" },
-  k: { value: "N", about: `neighbours per query, 1 to ${MAX_ROWS}`, default: DEFAULT_K },
-  json: { about: "print a JSON array instead of text" },
+  "query-file": { value: "PATH", description: "file of query texts or vectors, instead of --query" },
+  k: { value: "N", description: `neighbours per query, 1 to ${MAX_ROWS}`, default: DEFAULT_K },
+  json: { description: "print a JSON array instead of text" },
   "text-column": {
     value: "NAME|N",
-    about: "column to embed, by name or number; join several with +",
+    description: "column to embed, by name or number; join several with +",
     default: "detected",
   },
   embedder: {
     value: "minilm|lexical",
-    about: "embed the file's texts by meaning (English) or by their words",
+    description: "embed the file's texts by meaning (English) or by their words",
     default: "minilm if downloaded, else lexical",
   },
   "query-embedder": {
     value: "minilm|lexical",
-    about: "embedder that made the file's vectors; skips the check of three texts",
+    description: "embedder that made the file's vectors; skips the check of three texts",
     default: "detected",
   },
-  "id-column": { value: "NAME|N", about: "column that holds the ids, by name or number", default: "detected" },
+  "id-column": { value: "NAME|N", description: "column that holds the ids, by name or number", default: "detected" },
   "vector-columns": {
     value: "A-B",
-    about: "column or range of columns that holds the vector, by name or number",
+    description: "column or range of columns that holds the vector, by name or number",
     default: "detected",
   },
-  separator: { value: "C", about: 'column separator: one character, "tab" or "space"', default: "detected" },
-  encoding: { value: "NAME", about: "text encoding, such as windows-1252", default: "UTF-8" },
-  sample: { value: "first:N|every:N", about: "read only the first N rows, or every Nth row", default: "all rows" },
-  "leave-out-non-finite": { about: "skip rows that contain NaN or infinity instead of rejecting the file" },
+  separator: { value: "C", description: 'column separator: one character, "tab" or "space"', default: "detected" },
+  encoding: { value: "NAME", description: "text encoding, such as windows-1252", default: "UTF-8" },
+  sample: {
+    value: "first:N|every:N",
+    description: "read only the first N rows, or every Nth row",
+    default: "all rows",
+  },
+  "leave-out-non-finite": { description: "skip rows that contain NaN or infinity instead of rejecting the file" },
 } satisfies CliOptions;
 
 export const SEARCH_HELP = formatHelpPage({
   usage: `${formatInvocation("search")} --file PATH (--query TEXT | --query-file PATH) [options]`,
-  about:
+  description:
     "Find each query's nearest neighbours by cosine similarity, with the same exact search that the simulated replicas use. File formats include plain text, CSV, JSON, NumPy and Parquet.",
   groups: [{ heading: "Options", options: SEARCH_OPTIONS }],
   example: `${formatInvocation("search")} --file faq.csv --query "I forgot my password"
 ${formatInvocation("search")} --file items.csv --query-file queries.npy --k 3`,
-  more: `Exit codes
+  footer: `Exit codes
   0  success
   2  invalid input
 
@@ -93,7 +97,7 @@ function parseQueries(text: string | undefined, file: string | undefined): Searc
   if (text !== undefined && file !== undefined) throw new InputError("Give either --query or --query-file, not both.");
   if (text !== undefined) return { texts: text.split("\n") };
   if (file !== undefined) return { file };
-  throw new InputError(`--query or --query-file is missing: give a text, or a file of queries${HELP_ADVICE}`);
+  throw new InputError(`--query or --query-file is missing: give a text, or a file of queries${SEE_HELP_SUFFIX}`);
 }
 
 /** The options in the command line of `search`. Throws an {@link InputError}. */
@@ -101,7 +105,7 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
   const { values, positionals } = readArguments(args, SEARCH_OPTIONS, { allowPositionals: true });
   const { file, json = false } = values;
   if (file === undefined)
-    throw new InputError(`--file is missing: give the file of texts or vectors to search${HELP_ADVICE}`);
+    throw new InputError(`--file is missing: give the file of texts or vectors to search${SEE_HELP_SUFFIX}`);
   const queries = parseQueries(values.query, values["query-file"]);
   for (const flag of ["vector-columns", "query-embedder"] as const) {
     if (values.embedder !== undefined && values[flag] !== undefined)
@@ -114,7 +118,7 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
       `Unexpected argument ${JSON.stringify(positionals[0])}. Put quotes around a value with spaces, as in --query "two words".`,
     );
   const k = parseDigitsFlag(values, "k", 1, MAX_ROWS) ?? DEFAULT_K;
-  const choices = choicesIn({
+  const choices = pickFileChoices({
     idColumn: values["id-column"],
     vectorColumns: values["vector-columns"],
     textColumn: values["text-column"],
@@ -125,5 +129,5 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
     sample: parseSample(values.sample),
     leavesOutNonFinite: values["leave-out-non-finite"],
   });
-  return { file, queries, k, json, choices };
+  return { file, queries, k, isJson: json, choices };
 }

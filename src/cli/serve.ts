@@ -38,22 +38,23 @@ const PHONE_FOLDER = "node/phone";
 const ALL_INTERFACES = "0.0.0.0";
 
 export const SERVE_OPTIONS = {
-  share: { about: "serve the page to the local network, and start a class session for students' phones" },
-  "behind-proxy": { about: `with --share, listen only on ${LOOPBACK}, for a reverse proxy on this computer` },
+  share: { description: "serve the page to the local network, and start a class session for students' phones" },
+  "behind-proxy": { description: `with --share, listen only on ${LOOPBACK}, for a reverse proxy on this computer` },
   port: {
     value: "N",
-    about: "listen on this port; 0 chooses a free port",
+    description: "listen on this port; 0 chooses a free port",
     default: `${DEFAULT_PORT}, or a free port if that is in use`,
   },
-  "no-open": { about: "do not open a browser" },
+  "no-open": { description: "do not open a browser" },
 } satisfies CliOptions;
 
 export const SERVE_HELP = formatHelpPage({
   usage: "npx --no-install replicascope [command] [options]",
-  about: `Without a command, serves the simulator at http://${LOOPBACK}:${DEFAULT_PORT}/ and opens it in your browser.`,
+  description: `Without a command, serves the simulator at http://${LOOPBACK}:${DEFAULT_PORT}/ and opens it in your browser.`,
   groups: [{ heading: "Options", options: SERVE_OPTIONS }],
   example: "npx --no-install replicascope --share",
-  more: "The exit code is 2 for invalid input. See docs/guides/hosting.md, docs/guides/classroom.md and docs/reference/cli.md.",
+  footer:
+    "The exit code is 2 for invalid input. See docs/guides/hosting.md, docs/guides/classroom.md and docs/reference/cli.md.",
 });
 
 function listPhoneUrls(port: number): readonly string[] {

@@ -93,7 +93,7 @@ async function main(args: readonly string[]): Promise<number> {
   const options = readSimOptions(args, process.stdout.isTTY);
   const scenarioResult = await findScenario(options.scenario, options);
   if (!scenarioResult.ok) return reportProblem(scenarioResult.problem);
-  if (options.scenes) return await printLessonValidation(options, scenarioResult.value);
+  if (options.validatesScenes) return await printLessonValidation(options, scenarioResult.value);
   const { seeds = 1 } = options;
   const seedsLeft = LAST_SEED - scenarioResult.value.config.seed + 1;
   if (seeds > seedsLeft)

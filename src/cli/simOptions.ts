@@ -5,7 +5,7 @@ import { puzzleNames } from "../data/puzzles/puzzles.ts";
 import { builtInNames } from "../data/scenarios/builtInScenarios.ts";
 import { InputError } from "./exit.ts";
 import { parseChoiceFlag, parseDigitsFlag, parseDurationFlag } from "./flags.ts";
-import { type CliOptions, formatHelpPage, formatInvocation, HELP_ADVICE, readArguments } from "./help.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, readArguments, SEE_HELP_SUFFIX } from "./help.ts";
 import { layOutLabelled } from "./textLayout.ts";
 
 /** Ways to run the replicas: in one thread, or each behind a message channel. */
@@ -27,27 +27,34 @@ export interface SimOptions {
   readonly report: string;
   readonly format: (typeof FORMATS)[number];
   /** Validates a lesson's scenes instead of printing a report. */
-  readonly scenes: boolean;
+  readonly validatesScenes: boolean;
 }
 
 export const SIM_OPTIONS = {
-  seed: { value: "N", about: "random seed, 0 to 4294967295", default: "the scenario's seed" },
-  seeds: { value: "N", about: "run N consecutive seeds, and fail if any run fails", default: "one run" },
-  until: { value: "DURATION", about: "simulated time, such as 500ms, 60s or 2min", default: 'the scenario\'s "until"' },
+  seed: { value: "N", description: "random seed, 0 to 4294967295", default: "the scenario's seed" },
+  seeds: { value: "N", description: "run N consecutive seeds, and fail if any run fails", default: "one run" },
+  until: {
+    value: "DURATION",
+    description: "simulated time, such as 500ms, 60s or 2min",
+    default: 'the scenario\'s "until"',
+  },
   format: {
     value: "text|json",
-    about: "a short summary, or the full report",
+    description: "a short summary, or the full report",
     default: "text in a terminal; json when the output is piped or --report is given",
   },
-  report: { value: "FILE", about: "write the report to FILE", default: "-, the standard output" },
-  trace: { value: "FILE", about: "write every event to FILE as JSON Lines" },
-  history: { value: "FILE", about: 'write every client operation to FILE as JSON Lines, for the "check" command' },
+  report: { value: "FILE", description: "write the report to FILE", default: "-, the standard output" },
+  trace: { value: "FILE", description: "write every event to FILE as JSON Lines" },
+  history: {
+    value: "FILE",
+    description: 'write every client operation to FILE as JSON Lines, for the "check" command',
+  },
   host: {
     value: "inline|channel",
-    about: "call replicas directly, or through message channels as the browser does; the results are identical",
+    description: "call replicas directly, or through message channels as the browser does; the results are identical",
     default: "inline",
   },
-  scenes: { about: "print a lesson's text, questions and answers, and test it with 20 seeds" },
+  scenes: { description: "print a lesson's text, questions and answers, and test it with 20 seeds" },
 } satisfies CliOptions;
 
 /** These cannot be combined with `--scenes`. */
@@ -83,11 +90,11 @@ action "machine": "m1" or "zone": "a" instead of "replica".`;
 
 export const SIM_HELP = formatHelpPage({
   usage: `${formatInvocation("sim")} <scenario.json | built-in name> [options]`,
-  about:
+  description:
     'Simulate a scenario and report data loss, outages, latency and which guarantees held. The same scenario and seed always give the same result. To compare settings, use "experiment compare".',
   groups: [{ heading: "Options", options: SIM_OPTIONS }],
   example: EXAMPLE,
-  more: [
+  footer: [
     "Built-in names",
     ...layOutLabelled([
       ["  Scenarios", [builtInNames.join(", ")]],
@@ -113,7 +120,7 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
   const { values, positionals } = readArguments(args, SIM_OPTIONS, { allowPositionals: true });
   const [scenario, extraArgument] = positionals;
   if (scenario === undefined)
-    throw new InputError(`Missing scenario: give a JSON file or a built-in name such as two-am${HELP_ADVICE}`);
+    throw new InputError(`Missing scenario: give a JSON file or a built-in name such as two-am${SEE_HELP_SUFFIX}`);
   if (extraArgument !== undefined)
     throw new InputError(`Unexpected argument ${JSON.stringify(extraArgument)}: sim runs one scenario at a time.`);
   const seed = parseDigitsFlag(values, "seed", 0, LAST_SEED);
@@ -130,5 +137,5 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
     throw new InputError(`--${unusedOption} cannot be used with --scenes, which tests a lesson and writes no report.`);
   const format =
     parseChoiceFlag(values, "format", FORMATS) ?? (isTerminal && values.report === undefined ? "text" : "json");
-  return { scenario, seed, seeds, until, host, trace, history, report, format, scenes };
+  return { scenario, seed, seeds, until, host, trace, history, report, format, validatesScenes: scenes };
 }

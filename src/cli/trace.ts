@@ -32,13 +32,13 @@ export function createTraceObserver(sink: LineSink): Observer {
     ofShard: (shard) =>
       createClusterTracer((at, kind, fields) => write(at, kind, { shard: shardName(shard), ...fields })),
     merged: (answer) => write(answer.endedAt, "merged", answerFields(answer)),
-    moved: ({ at, what, shard, copy, from, to }) => {
+    onMove: ({ at, stage, shard, replica, from, to }) => {
       const route = { from: machineName(from), to: machineName(to) };
-      write(at, "moved", { shard: shardName(shard), replica: nameOf(copy), ...route, what });
+      write(at, "moved", { shard: shardName(shard), replica: nameOf(replica), ...route, what: stage });
     },
-    rebuilt: ({ at, what, shard, copy, lost, from, to, bytes }) => {
-      const route = { lost: nameOf(lost), from: machineName(from), to: machineName(to) };
-      write(at, "rebuilt", { shard: shardName(shard), replica: nameOf(copy), ...route, what, bytes });
+    rebuilt: ({ at, stage, shard, replica, lostReplica, from, to, bytes }) => {
+      const route = { lost: nameOf(lostReplica), from: machineName(from), to: machineName(to) };
+      write(at, "rebuilt", { shard: shardName(shard), replica: nameOf(replica), ...route, what: stage, bytes });
     },
   };
 }
@@ -57,7 +57,7 @@ function answerFields({ client, askedAt, outcome, neighbours, missing, recall, p
 
 /** Links the attempts of a read, each of which has a request id of its own. */
 function retryFields({ input, effects }: ClientRecord): object {
-  if (input.kind === "ask" && input.ask.kind === "read") return { retryOf: input.ask.firstAttempt?.requestId };
+  if (input.kind === "ask" && input.request.kind === "read") return { retryOf: input.request.firstAttempt?.requestId };
   const willRetry = effects.flatMap((effect) =>
     effect.kind === "report" && effect.willRetry ? effect.event.requestId : [],
   );
@@ -82,8 +82,8 @@ function createClusterTracer(line: (at: Micros, kind: string, fields: object) =>
       traceInput(at, id, flight, timer === undefined ? "operator" : `${timer}Timer`),
     client: (id, record, flight) => traceInput(record.at, id, flight, record.input.kind, retryFields(record)),
     controllerReceived: (flight) => write(flight.deliverAt, "deliver", flight.to, flightFields(flight)),
-    sent: (flight) => write(flight.sentAt, "send", flight.from, flightFields(flight)),
-    lost: (flight) => write(flight.lostAt, "drop", undefined, flightFields(flight)),
+    onSend: (flight) => write(flight.sentAt, "send", flight.from, flightFields(flight)),
+    onMessageLost: (flight) => write(flight.lostAt, "drop", undefined, flightFields(flight)),
     fact: (event) => write(event.at, "fact", subject(event), { fact: event.fact }),
   };
 }

@@ -14,7 +14,7 @@ export interface ExperimentSpec {
 
 /** Work for one child process: trials with consecutive seeds of the case at `position`, counted from 0. */
 export interface TrialBatch {
-  readonly order: ExperimentSpec;
+  readonly spec: ExperimentSpec;
   readonly position: number;
   readonly firstSeed: number;
   readonly count: number;
@@ -41,7 +41,7 @@ export function splitIntoBatches(spec: ExperimentSpec, from: number, to: number,
     const position = Math.floor(trialIndex / spec.trials);
     const doneInCase = trialIndex - position * spec.trials;
     const count = Math.min(size, spec.trials - doneInCase, to - trialIndex);
-    batches.push({ order: spec, position, firstSeed: spec.seed + doneInCase, count });
+    batches.push({ spec, position, firstSeed: spec.seed + doneInCase, count });
   }
   return batches;
 }

@@ -12,10 +12,10 @@ import type { Job, JobReply, JobResults, TrialBatch } from "./trialMessages.ts";
 /** All batches belong to one experiment, so its files are read only once. */
 let prepared: PreparedExperiment | undefined;
 
-async function runBatch({ order, position, firstSeed, count }: TrialBatch): Promise<readonly Trial[]> {
-  prepared ??= await getExperiment(order.experiment).open(order.flags, order.subject);
+async function runBatch({ spec, position, firstSeed, count }: TrialBatch): Promise<readonly Trial[]> {
+  prepared ??= await getExperiment(spec.experiment).open(spec.flags, spec.subject);
   const experimentCase = prepared.cases[position];
-  if (experimentCase === undefined) throw new Error(`${order.experiment} has no case ${position}`);
+  if (experimentCase === undefined) throw new Error(`${spec.experiment} has no case ${position}`);
   return Array.from({ length: count }, (_, index) => experimentCase.trial(firstSeed + index));
 }
 

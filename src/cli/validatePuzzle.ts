@@ -20,12 +20,12 @@ function describeReading(requirement: Requirement, reading: number | undefined):
 
 function describeOutcome(
   { goal, moves: allowedMoves }: PuzzleRules,
-  { readings, moves, foul, isSolved }: PuzzleOutcome,
+  { readings, moves, ruleViolation, isSolved }: PuzzleOutcome,
 ) {
   const numbers = goal.map((requirement, index) => describeReading(requirement, readings.at(-1)?.values[index]));
   const movesText = `${moves} of ${allowedMoves} ${allowedMoves === 1 ? "move" : "moves"}`;
   const sentence = `The goal is ${isSolved ? "" : "not "}reached with ${movesText}: ${numbers.join("; ")}.`;
-  return [sentence, readings.at(-1)?.unchecked, foul].filter(Boolean).join(" ");
+  return [sentence, readings.at(-1)?.uncheckedReason, ruleViolation].filter(Boolean).join(" ");
 }
 
 /** Also fails a puzzle that is solved without any move. Returns an empty list if the scenario has no puzzle. */

@@ -2,7 +2,7 @@
 
 import { capitalize, formatCount, formatList, plural } from "../base/formatText.ts";
 import { groupBy } from "../base/groupBy.ts";
-import { between, toSeconds } from "../base/units.ts";
+import { timeBetween, toSeconds } from "../base/units.ts";
 import type { FailureId } from "../data/databases/failures.ts";
 import type { Preset } from "../data/databases/presets.ts";
 import { listRows, type OptionPath } from "../data/databases/settings/settingTable.ts";
@@ -77,7 +77,7 @@ function join(parts: readonly Sentence[], joint: string): Sentence {
 }
 
 function measurePhases(phases: readonly OutagePhase[]): number {
-  return phases.reduce((sum, { from, to }) => sum + between(from, to), 0);
+  return phases.reduce((sum, { from, to }) => sum + timeBetween(from, to), 0);
 }
 
 /** The phases of the kinds that take most of the outage, in order. */
@@ -137,8 +137,12 @@ function joinPhases(phases: readonly LabelledPhase[]): readonly LabelledPhase[] 
   return joinedPhases;
 }
 
-function createContext(failure: FailureId, { setup, tested }: DrillColumn): CauseContext {
-  return { ...configOfSetup(tested), failure: FAILURES[failure], controllerName: nameController(presetOfSetup(setup)) };
+function createContext(failure: FailureId, { setup, testedSetup }: DrillColumn): CauseContext {
+  return {
+    ...configOfSetup(testedSetup),
+    failure: FAILURES[failure],
+    controllerName: nameController(presetOfSetup(setup)),
+  };
 }
 
 /** Why a failure that lost nothing could have; undefined if it could not, or if the reason is not that writes stay on one replica. */
@@ -166,7 +170,7 @@ export function explainTrial(trial: FailureTrial, column: DrillColumn): TrialExp
   const phases = joinPhases(
     (trial.outage?.phases ?? []).map((phase) => ({
       ...phase,
-      seconds: toSeconds(between(phase.from, phase.to)),
+      seconds: toSeconds(timeBetween(phase.from, phase.to)),
       label: PHASE_WORDING[phase.kind](context).label,
     })),
   );

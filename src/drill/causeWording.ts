@@ -5,7 +5,7 @@ import { type Micros, toSeconds, ZERO } from "../base/units.ts";
 import type { OptionPath } from "../data/databases/settings/settingTable.ts";
 import { electsLeader, hasLeader } from "../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../model/protocol/config/config.ts";
-import { replicasToAcknowledge, waitsForW } from "../model/protocol/config/effectiveConfig.ts";
+import { replicasToAcknowledge, usesWriteQuorum } from "../model/protocol/config/effectiveConfig.ts";
 import { leaderTimeoutOf } from "../model/protocol/controller/controllerMembers.ts";
 import { mayDegrade, mayDropFollowers } from "../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies } from "../model/protocol/replication/quorumSizes.ts";
@@ -75,7 +75,7 @@ function explainUnnoticedCrash({ cluster: { controller }, failure, controllerNam
 }
 
 function listQuorumOptions(cluster: ClusterConfig): readonly OptionPath[] {
-  return waitsForW(cluster) ? ["cluster.writeQuorum", "cluster.mode"] : ["cluster.mode"];
+  return usesWriteQuorum(cluster) ? ["cluster.writeQuorum", "cluster.mode"] : ["cluster.mode"];
 }
 
 export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) => PhaseWording>> = {

@@ -1,6 +1,6 @@
 /** Summarises the runs of one cell. */
 
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { formatCount } from "../base/formatText.ts";
 import { toSeconds } from "../base/units.ts";
 import type { CellResult, FailureTrial, Range, Recovery, TrialFigures } from "./drillTypes.ts";
@@ -87,7 +87,7 @@ function findWorstRecovery(runs: readonly { readonly recovery: Recovery }[]): Re
 function pickWorst(trials: readonly FailureTrial[], measures: typeof SEVERITY): FailureTrial {
   const compare = (a: FailureTrial, b: FailureTrial): number =>
     measures.map((measure) => measure(b) - measure(a)).find((difference) => difference !== 0) ?? 0;
-  return present(trials.toSorted(compare)[0], "a run of the cell");
+  return assertDefined(trials.toSorted(compare)[0], "a run of the cell");
 }
 
 type RunsBySeed = readonly (readonly FailureTrial[])[];

@@ -44,7 +44,7 @@ function describeCondition(failure: FailureId, column: DrillColumn): string {
   const { condition } = nameFailure(failure, column);
   if (failure === "none") return `Even if ${condition}`;
   // The simulation's leader stands for any replica of a database in which all of them take writes.
-  const isAnyReplica = presetOfSetup(column.setup)?.database.whoWrites === "anybody";
+  const isAnyReplica = presetOfSetup(column.setup)?.database.writeTopology === "anybody";
   return `If ${isAnyReplica ? condition.replace(/^the leader /, "any replica (“the leader”) ") : condition}`;
 }
 

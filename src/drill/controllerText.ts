@@ -10,7 +10,7 @@ import {
   countNeededMembers,
   groupConfigOf,
   listControllerMembers,
-  listPlaces,
+  listFailureDomains,
   listSinglePointsOfFailure,
 } from "../model/protocol/controller/controllerMembers.ts";
 import { nameMember } from "./clusterSetup.ts";
@@ -22,7 +22,7 @@ function describeSite(config: RunConfig, { address, zone }: ControllerMember): s
 
 /** What is assumed of machines that are in no zone; undefined without zones. */
 function describeZoneOutage(config: RunConfig): string | undefined {
-  const zones = listPlaces(config).length;
+  const zones = listFailureDomains(config).length;
   return zones === 0 ? undefined : `to survive a zone outage${zones < 3 ? ", which takes a third location" : ""}`;
 }
 

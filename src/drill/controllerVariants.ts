@@ -1,5 +1,5 @@
 /** If a data machine leads the controller or the metadata, a fault is tried on that machine and on another. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { withOption } from "../data/scenarios/config/optionPaths.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import { listControllerMembers, listMemberMachines } from "../model/protocol/controller/controllerMembers.ts";
@@ -49,7 +49,7 @@ function listLeaderChoices(setup: ClusterSetup, { cluster, shards }: RunConfig):
 
 /** The controller's leader at the start, if it is on a data machine. */
 function nameFirstMember(config: RunConfig): string | undefined {
-  const { address } = present(listControllerMembers(config)[0], "a member");
+  const { address } = assertDefined(listControllerMembers(config)[0], "a member");
   const machine = listMemberMachines(config).find((id) => id === address);
   return machine && nameMember(config, machine);
 }

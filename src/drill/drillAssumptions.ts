@@ -72,7 +72,7 @@ function describeTargets(config: RunConfig, preset: Preset | undefined): readonl
   if (!hasLeader(cluster))
     return [`There is no leader, so a failure hits any ${shards === undefined ? "replica" : "machine"}.`];
   if (shards === undefined)
-    return preset?.database.whoWrites === "anybody"
+    return preset?.database.writeTopology === "anybody"
       ? ["Any replica takes real writes, so “the leader” stands for any replica."]
       : [];
   return ["“The leader” is the machine that leads the most shards. Each outage is measured on the worst shard."];
@@ -90,7 +90,7 @@ function describeClients(config: RunConfig, preset: Preset | undefined): readonl
 
 /** The assumptions that most often decide whether a result applies, the weightiest first. */
 export function listKeyAssumptions(column: DrillColumn): readonly string[] {
-  const [config, preset] = [configOfSetup(column.tested), presetOfSetup(column.setup)];
+  const [config, preset] = [configOfSetup(column.testedSetup), presetOfSetup(column.setup)];
   const lengths = describeConditions(column, config).slice(0, 1);
   if (countNodes(config) === 1) return [...describeOnlyNode(config), ...lengths];
   return [
@@ -103,8 +103,8 @@ export function listKeyAssumptions(column: DrillColumn): readonly string[] {
 
 /** `allColumns` are the columns that the reader sees together. Only `changes` depends on them. */
 export function describeColumn(column: DrillColumn, allColumns: readonly DrillColumn[]): ColumnText {
-  const { setup, tested, warnings } = column;
-  const config = configOfSetup(tested);
+  const { setup, testedSetup, warnings } = column;
+  const config = configOfSetup(testedSetup);
   const preset = presetOfSetup(setup);
   return {
     size: describeSetupSize(setup),
@@ -121,7 +121,7 @@ export function describeColumn(column: DrillColumn, allColumns: readonly DrillCo
       ...describeClients(config, preset),
       ...describeSearchRoute(config),
       `An answer is wrong if it ignores a write that was acknowledged more than ${toSeconds(chooseGrace(config))} s earlier.`,
-      ...describeSlowHeartbeats(tested),
+      ...describeSlowHeartbeats(testedSetup),
       ...listSetupAssumptions(setup),
     ],
     differences: preset?.differences ?? [],

@@ -90,7 +90,7 @@ function formatExplanations(column: DrillColumn, suggestions: ColumnSuggestions 
 }
 
 function formatCluster(column: DrillColumn): readonly string[] {
-  const { name, setup, tested, cells } = column;
+  const { name, setup, testedSetup, cells } = column;
   const preset = presetOfSetup(setup);
   const failures = cells.flatMap((cell) =>
     cell.id !== "none" && "result" in cell ? [escapeMarkdown(cell.result.worst.scenario.about ?? "")] : [],
@@ -101,12 +101,12 @@ function formatCluster(column: DrillColumn): readonly string[] {
       ? []
       : formatListBlock(
           `Settings of ${preset.database.name}:`,
-          listSettings(preset.database, configOfSetup(tested), readEnteredSettings(setup)).map(formatSetting),
+          listSettings(preset.database, configOfSetup(testedSetup), readEnteredSettings(setup)).map(formatSetting),
         )),
     ...formatListBlock("Pitfalls of the database:", (preset?.database.traps ?? []).map(escapeMarkdown)),
     ...formatListBlock(DIFFERENCES_TITLE, describeColumn(column, [column]).differences.map(escapeMarkdown)),
     ...formatListBlock("The failures, as in the worst run of each:", failures),
-    `To repeat the drill, put these options in a scenario file: ${formatMarkdownCode(JSON.stringify(tested))}`,
+    `To repeat the drill, put these options in a scenario file: ${formatMarkdownCode(JSON.stringify(testedSetup))}`,
   ];
 }
 

@@ -1,6 +1,6 @@
 /** Decides what the drill runs: the workload, the length of the faults and the failures that apply to each cluster. */
 
-import { later, ZERO } from "../base/units.ts";
+import { maxTime, ZERO } from "../base/units.ts";
 import { selectWarnings } from "../data/databases/cellWarnings.ts";
 import { listMismatches } from "../data/databases/equivalentSettings.ts";
 import { FAILURE_IDS } from "../data/databases/failures.ts";
@@ -109,7 +109,7 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
   return {
     name,
     setup,
-    tested: testedSetup,
+    testedSetup,
     cells,
     faultLength: chooseFaultLength(config),
     quickRestartTime: chooseQuickRestartTime(config),
@@ -145,10 +145,10 @@ const VICTIM_ROLES: Readonly<Record<Failure["victim"], VictimRole | undefined>> 
 /** The runs of one cell for one seed: each variant of the failure, with each place of the controller's leader. */
 export function listCellTasks(column: DrillColumn, { id, status }: DrillCell, seed: number): readonly FailureTask[] {
   if (status === "notApplicable") return [];
-  const { tested, faultLength } = column;
+  const { testedSetup, faultLength } = column;
   const { listVariants, victim } = FAILURES[id];
-  const setup = shouldSlowHeartbeats(tested, id) ? withSlowHeartbeats(tested) : tested;
-  return listVariants(configOfSetup(tested), column).flatMap((variant) =>
+  const setup = shouldSlowHeartbeats(testedSetup, id) ? withSlowHeartbeats(testedSetup) : testedSetup;
+  return listVariants(configOfSetup(testedSetup), column).flatMap((variant) =>
     listControllerVariants(
       { kind: "failure", setup, failure: id, seed, faultLength, ...variant },
       VICTIM_ROLES[victim],
@@ -157,15 +157,15 @@ export function listCellTasks(column: DrillColumn, { id, status }: DrillCell, se
 }
 
 /** True if the column has too many shards for several seeds by default. */
-export function hasManyShards({ tested }: DrillColumn): boolean {
-  return (configOfSetup(tested).shards?.count ?? 1) > MAX_SHARDS_FOR_DEFAULT_SEEDS;
+export function hasManyShards({ testedSetup }: DrillColumn): boolean {
+  return (configOfSetup(testedSetup).shards?.count ?? 1) > MAX_SHARDS_FOR_DEFAULT_SEEDS;
 }
 
 /** The table before its first run. The setups must have passed `checkSetup`. */
 export function planDrill(clusters: readonly DrillCluster[], requestedSeeds?: number): DrillTable {
   const columns = clusters.map(planColumn);
   const seeds = requestedSeeds ?? (columns.some(hasManyShards) ? 1 : DEFAULT_DRILL_SEEDS);
-  const longestFault = columns.reduce((longest, { faultLength }) => later(longest, faultLength), ZERO);
+  const longestFault = columns.reduce((longest, { faultLength }) => maxTime(longest, faultLength), ZERO);
   // The seed decides the placement of shards, and so whether a machine can both fail and lead the controller.
   const runs = Array.from({ length: seeds }).flatMap((_, index) =>
     columns.flatMap((column) => column.cells.flatMap((cell) => listCellTasks(column, cell, index + 1))),

@@ -15,7 +15,7 @@ export interface CellText {
   readonly tone: "quiet" | "ok" | "outage";
   readonly lost?: string;
   /** The loss of the initial data, which is as prominent as `lost`. */
-  readonly gone?: string;
+  readonly dataLoss?: string;
   readonly notes: readonly string[];
   /** Sentences on where real servers can do worse. */
   readonly warnings?: readonly string[];
@@ -83,7 +83,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   if (cell.status === "notApplicable") return { main: `Does not apply: ${cell.reason}`, tone: "quiet", notes: [] };
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
   const { id, result } = cell;
-  const config = configOfSetup(column.tested);
+  const config = configOfSetup(column.testedSetup);
   const [lostText] = describeCount(result.lostInTime, "lost", "lost");
   const lateText = `${lostText === undefined ? "" : "more "}acknowledged late and lost`;
   const failedWrites = result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes");
@@ -114,7 +114,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   return {
     ...outage,
     ...(lostText !== undefined && { lost: lostText }),
-    ...(result.lostItems.max > 0 && { gone: `Data is gone: ${formatLostItems(result)}` }),
+    ...(result.lostItems.max > 0 && { dataLoss: `Data is gone: ${formatLostItems(result)}` }),
     notes,
     ...(warnings.length > 0 && { warnings: warnings.map(({ text }) => `Warning: ${text}`) }),
     brief,

@@ -1,6 +1,17 @@
 /** Derives the times of the drill's faults from a cluster's timeouts. */
 
-import { after, earlier, later, type Micros, micros, millis, NEVER, seconds, toMillis, ZERO } from "../base/units.ts";
+import {
+  addTime,
+  type Micros,
+  maxTime,
+  micros,
+  millis,
+  minTime,
+  NEVER,
+  seconds,
+  toMillis,
+  ZERO,
+} from "../base/units.ts";
 import type { Preset } from "../data/databases/presets.ts";
 import { hasLeader } from "../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
@@ -53,7 +64,7 @@ export function findFailureTimeout({ cluster, workload }: RunConfig): Micros {
 }
 
 function findSlowestFailover({ cluster, workload }: RunConfig): Micros {
-  return later(findFailoverTime(cluster) ?? ZERO, hasLeader(cluster) ? ZERO : workload.clientTimeout);
+  return maxTime(findFailoverTime(cluster) ?? ZERO, hasLeader(cluster) ? ZERO : workload.clientTimeout);
 }
 
 /** Twice the failure timeout, or twice the time for which a leader carries on without its controller or its followers. */
@@ -68,24 +79,24 @@ export function chooseFaultLength(config: RunConfig): Micros {
 
 /** The measured servers were almost empty, so their time can only lengthen the default. */
 export function chooseRestartTime({ cluster }: RunConfig, preset: Preset | undefined): Micros {
-  return cluster.restartTime ?? later(restartTimeOf(cluster), preset?.measuredRestartTime ?? ZERO);
+  return cluster.restartTime ?? maxTime(restartTimeOf(cluster), preset?.measuredRestartTime ?? ZERO);
 }
 
 /** How long a leader is down if it returns before any timeout. Its last message may be a whole interval old. */
 export function chooseQuickRestartTime({ cluster }: RunConfig): Micros {
   const { controller, heartbeatInterval } = cluster;
   const election = electionTimeoutOf(cluster);
-  const restartTime = later(QUICK_RESTART_TIME, restartTimeOf(cluster));
+  const restartTime = maxTime(QUICK_RESTART_TIME, restartTimeOf(cluster));
   const margin = controller
     ? silenceLimitOf(controller) - controller.pingInterval
     : election && election.min - heartbeatInterval;
   // Without a leader, there is no failover to forestall.
-  return margin === undefined ? restartTime : earlier(restartTime, roundUp(Math.max(1, margin / 2), millis(1)));
+  return margin === undefined ? restartTime : minTime(restartTime, roundUp(Math.max(1, margin / 2), millis(1)));
 }
 
 /** How long the follower and the leader are both down, before the follower returns. */
 export function chooseBothDownTime({ cluster }: RunConfig): Micros {
-  return later(MIN_BOTH_DOWN_TIME, restartTimeOf(cluster));
+  return maxTime(MIN_BOTH_DOWN_TIME, restartTimeOf(cluster));
 }
 
 /** How long to keep a fault in a second run, in case the cluster was merely slow to recover from it in the first. */
@@ -96,8 +107,8 @@ export function chooseExtendedLength(config: RunConfig, faultLength: Micros): Mi
   // Without a leader, a client may wait for each silent replica in turn.
   const afterTimeouts = hasLeader(cluster)
     ? ZERO
-    : earlier(roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP), MAX_AWAITED_RECOVERY);
-  return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), later(healingLength, afterTimeouts));
+    : minTime(roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP), MAX_AWAITED_RECOVERY);
+  return maxTime(minTime(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), maxTime(healingLength, afterTimeouts));
 }
 
 /** A fault after which a replica without a leader has stopped answering. The usual length outlasts every other timeout. */
@@ -111,18 +122,18 @@ export function chooseStalenessLength(
 
 /** The seeds spread the fault over the ping interval, because its phase decides when the failure is noticed. */
 export function chooseFaultTime({ cluster, seed }: RunConfig): Micros {
-  const period = later(seconds(1), cluster.controller?.pingInterval ?? cluster.heartbeatInterval);
-  return after(WARM_UP, millis(Math.round(toMillis(period) * spreadEvenly(seed))));
+  const period = maxTime(seconds(1), cluster.controller?.pingInterval ?? cluster.heartbeatInterval);
+  return addTime(WARM_UP, millis(Math.round(toMillis(period) * spreadEvenly(seed))));
 }
 
 /** How long after its acknowledgement a write must show in every answer. */
 export function chooseGrace({ cluster }: RunConfig): Micros {
-  return after(REPLICATION_GRACE, cluster.refreshInterval ?? ZERO);
+  return addTime(REPLICATION_GRACE, cluster.refreshInterval ?? ZERO);
 }
 
 /** More than one failover, so that the cluster has reacted to a fault before the next one. */
 export function chooseStepInterval(config: RunConfig): Micros {
-  return after(roundUp(1.1 * findSlowestFailover(config), seconds(1)), CLIENT_MARGIN);
+  return addTime(roundUp(1.1 * findSlowestFailover(config), seconds(1)), CLIENT_MARGIN);
 }
 
 /** An absence after which a follower can still take over. {@link NEVER} if its lag does not decide that. */
@@ -144,7 +155,7 @@ export function listFollowerAbsences(
   const { cluster } = config;
   const thirdOfFault = roundUp(faultLength / 3, seconds(1));
   const waitsForTimeout = cluster.controller?.detectsDisconnect === false && replicasToAcknowledge(cluster) > 1;
-  const baseLength = waitsForTimeout ? later(thirdOfFault, chooseStepInterval(config)) : thirdOfFault;
+  const baseLength = waitsForTimeout ? maxTime(thirdOfFault, chooseStepInterval(config)) : thirdOfFault;
   const shortAbsence = chooseAbsenceWithinLag(config);
   return shortAbsence < baseLength ? [shortAbsence, baseLength] : [baseLength];
 }
@@ -155,11 +166,14 @@ export function listFollowerAbsences(
  */
 export function chooseSettlingTime({ cluster, workload }: RunConfig): Micros {
   const { pingInterval = cluster.heartbeatInterval, demoteAfter = ZERO } = cluster.controller ?? {};
-  return later(after(roundUp(after(pingInterval, demoteAfter), seconds(1)), CLIENT_MARGIN), workload.clientTimeout);
+  return maxTime(
+    addTime(roundUp(addTime(pingInterval, demoteAfter), seconds(1)), CLIENT_MARGIN),
+    workload.clientTimeout,
+  );
 }
 
 /** Opens a run up to one second of real time before `at`, at a speed that shows a fault of this length in about 15 s. */
 export function chooseView(at: Micros, faultLength: Micros): { readonly at: Micros; readonly speed: number } {
   const speed = [1, 2, 5, 10, 20, 50].find((rate) => faultLength <= seconds(15 * rate)) ?? 100;
-  return { at: later(ZERO, micros(at - seconds(Math.min(speed, 5)))), speed };
+  return { at: maxTime(ZERO, micros(at - seconds(Math.min(speed, 5)))), speed };
 }

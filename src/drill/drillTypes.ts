@@ -245,7 +245,7 @@ export interface DrillColumn extends DrillCluster, FaultTimes {
   /** One cell for each of `FAILURE_IDS`, in that order. */
   readonly cells: readonly DrillCell[];
   /** The setup that the runs use: the cluster's own, with a first leader, any slow restart of its preset and the drill's workload. */
-  readonly tested: ClusterSetup;
+  readonly testedSetup: ClusterSetup;
   readonly hasLeader: boolean;
   /** Where the real database, with these settings, can do worse than the cells say. */
   readonly cellWarnings: readonly CellWarning[];
@@ -267,10 +267,10 @@ export interface SearchLevel {
   /** 0 for the run without faults, with which the search starts. */
   readonly steps: number;
   /** The sequences that lost no write, counted from the level's first one without gaps. */
-  readonly tried: number;
+  readonly triedCount: number;
   readonly total: number;
   /** Less than `total` if the search's limit falls within this level. */
-  readonly allowed: number;
+  readonly allowedCount: number;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** What each standard failure does to a run, from the fault up to its repair. */
 
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { formatList, plural } from "../base/formatText.ts";
 import { nameOf } from "../base/ids.ts";
 import { type Micros, micros, seconds, toSeconds } from "../base/units.ts";
@@ -18,13 +18,13 @@ import { chooseBothDownTime } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
 import {
-  aimAt,
   createIsolation,
   findClientBeside,
   findFollowerTarget,
   findLeaderTarget,
   listRoles,
   type Target,
+  toTargetFields,
 } from "./faultTargets.ts";
 import type { ScriptedRun } from "./scriptedRun.ts";
 
@@ -53,10 +53,10 @@ function formatSeconds(duration: Micros): string {
 }
 
 /** Such as "the leader r1", or "the machine m2, which leads 3 shards,". */
-function describeTarget({ cluster, shards }: RunConfig, { member, leads }: Target): string {
+function describeTarget({ cluster, shards }: RunConfig, { member, ledShardCount }: Target): string {
   if (!hasLeader(cluster)) return `the ${shards === undefined ? "replica" : "machine"} ${member}`;
-  if (shards === undefined) return `the ${leads > 0 ? "leader" : "follower"} ${member}`;
-  return `the machine ${member}, which leads ${leads === 0 ? "no shard" : leads === 1 ? "one shard" : `${leads} shards`},`;
+  if (shards === undefined) return `the ${ledShardCount > 0 ? "leader" : "follower"} ${member}`;
+  return `the machine ${member}, which leads ${ledShardCount === 0 ? "no shard" : ledShardCount === 1 ? "one shard" : `${ledShardCount} shards`},`;
 }
 
 function findLeader({ run, config }: ScriptedRun, options: Pick<FailureTask, "leadsController">): Target {
@@ -64,12 +64,12 @@ function findLeader({ run, config }: ScriptedRun, options: Pick<FailureTask, "le
 }
 
 function freeze(script: ScriptedRun, target: Target, length: Micros): PlayedFailure {
-  const selector = aimAt(script.config, target.member);
+  const selector = toTargetFields(script.config, target.member);
   script.act({ do: "pause", ...selector });
   script.wait(length);
   const about = `${describeTarget(script.config, target)} freezes for ${formatSeconds(length)}. The others hear only silence from it.`;
   // With shards, a follower's machine may lead other shards.
-  return { about, repair: [{ do: "resume", ...selector }], hazards: target.leads > 0 ? ["failover"] : [] };
+  return { about, repair: [{ do: "resume", ...selector }], hazards: target.ledShardCount > 0 ? ["failover"] : [] };
 }
 
 export const waitWithoutFault: FailureScript = (script) => {
@@ -90,7 +90,7 @@ export const freezeFollower: FailureScript = (script, options) => {
 export const crashLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const selector = aimAt(config, leader.member);
+  const selector = toTargetFields(config, leader.member);
   script.act({ do: "crash", ...selector, silent: false });
   script.wait(faultLength);
   const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(faultLength)} later.`;
@@ -100,7 +100,7 @@ export const crashLeader: FailureScript = (script, { faultLength, ...options }) 
 export const restartLeader: FailureScript = (script, options) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const [selector, downtime] = [aimAt(config, leader.member), present(options.downtime, "the downtime")];
+  const [selector, downtime] = [toTargetFields(config, leader.member), assertDefined(options.downtime, "the downtime")];
   script.act({ do: "crash", ...selector, silent: false });
   script.wait(downtime);
   script.act({ do: "restart", ...selector });
@@ -112,7 +112,7 @@ export const restartLeader: FailureScript = (script, options) => {
 export const loseDisk: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const selector = aimAt(config, leader.member);
+  const selector = toTargetFields(config, leader.member);
   script.act({ do: "crash", ...selector, silent: true });
   script.wait(faultLength);
   const doesBootstrap =
@@ -134,18 +134,22 @@ export const isolateLeader: FailureScript = (script, { faultLength, ...options }
 
 export const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { run, config } = script;
-  const absence = present(options.absence, "the follower's absence");
+  const absence = assertDefined(options.absence, "the follower's absence");
   const bothDownTime = chooseBothDownTime(config);
   const leader = findLeader(script, options);
   const follower = findFollowerTarget(listRoles(run), config, leader);
-  script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
+  script.act({ do: "crash", ...toTargetFields(config, follower.member), silent: false });
   script.wait(absence);
-  script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
+  script.act({ do: "crash", ...toTargetFields(config, leader.member), silent: false });
   script.wait(bothDownTime);
-  script.act({ do: "restart", ...aimAt(config, follower.member) });
+  script.act({ do: "restart", ...toTargetFields(config, follower.member) });
   script.wait(faultLength);
   const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(bothDownTime)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
-  return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }], hazards: ["failover", "restart"] };
+  return {
+    about,
+    repair: [{ do: "restart", ...toTargetFields(config, leader.member) }],
+    hazards: ["failover", "restart"],
+  };
 };
 
 export const crashController: FailureScript = (script, { faultLength }) => {
@@ -160,7 +164,7 @@ export const crashController: FailureScript = (script, { faultLength }) => {
 
 export const crashZone: FailureScript = (script, options) => {
   const { cluster, shards } = script.config;
-  const zone = present(options.zone, "the zone that goes down");
+  const zone = assertDefined(options.zone, "the zone that goes down");
   const hitsController = cluster.controller?.region === zone;
   const replicas = (cluster.regions.find(({ name }) => name === zone)?.replicas ?? []).map(nameOf);
   const aims = shards === undefined ? replicas.map((replica) => ({ replica })) : [{ zone }];
@@ -187,7 +191,7 @@ export const crashZone: FailureScript = (script, options) => {
 
 function isRestarting(run: Run): boolean {
   if (run instanceof ShardedRun) return run.sharded.state.restarts !== undefined;
-  return run.state.group?.orders.some(({ kind }) => kind === "restarts") === true;
+  return run.state.group?.requests.some(({ kind }) => kind === "restarts") === true;
 }
 
 export const restartAll: FailureScript = (script, { faultLength }) => {

@@ -2,7 +2,7 @@
 
 import { capitalize } from "../base/formatText.ts";
 import { nameOf } from "../base/ids.ts";
-import { after, later, type Micros, toSeconds, ZERO } from "../base/units.ts";
+import { addTime, type Micros, maxTime, toSeconds, ZERO } from "../base/units.ts";
 import { type Hazard, mayLoseWrites } from "../data/comparison/dataLossRisk.ts";
 import { isStuckWithoutLeader } from "../model/cluster/quorumHealth.ts";
 import type { Run } from "../model/cluster/run.ts";
@@ -61,7 +61,7 @@ function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards }: Pla
     cluster.controller?.dropFollowerAfter === undefined &&
     hasLeader(cluster) &&
     cluster.replicaCount > 1 &&
-    presetOfSetup(setup)?.database.whoWrites === "anybody";
+    presetOfSetup(setup)?.database.writeTopology === "anybody";
   return hazards.filter((hazard) => isUnfenced || mayLoseWrites(cluster, hazard));
 }
 
@@ -97,7 +97,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const searches = new SearchTrial(script, task.isThorough);
   script.wait(chooseFaultTime(config));
   const downtime = ending === "itself" ? restartTimeOf(config.cluster) : faultLength;
-  if (!isBaseline) script.wait(chooseRepairDelay(script, after(script.now, downtime)));
+  if (!isBaseline) script.wait(chooseRepairDelay(script, addTime(script.now, downtime)));
   const faultAt = script.now;
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
   searches.startProbing();
@@ -163,7 +163,7 @@ function concludeExtended({ trial, judgeSearches }: FailureRun): FailureTrial {
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
   const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
-  const firstRun = runFailure(task, later(task.faultLength, restart));
+  const firstRun = runFailure(task, maxTime(task.faultLength, restart));
   let trial: FailureTrial = { ...firstRun.trial, searches: firstRun.judgeSearches() };
   const extendedLength = chooseExtendedLength(config, task.faultLength);
   if (trial.recovery === "afterRepair" && !firstRun.wasStuck && extendedLength > trial.faultLength) {

@@ -1,6 +1,6 @@
 /** Chooses the victims of the drill's faults in a running cluster. A member is a replica, or a machine with shards. */
 
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { clientIds, homeReplicaOf, nameOf, replicaIds, slotOf } from "../base/ids.ts";
 import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
 import { committedMembers } from "../model/cluster/membership.ts";
@@ -46,10 +46,11 @@ export function listRoles(run: Run): readonly (readonly MemberRole[])[] {
 /** The roles at time 0 in a cluster with a controller, which keeps them until the first fault. */
 export function listInitialRoles({ cluster, shards, seed }: RunConfig): Shards {
   const { leader, inSync, members } = firstAssignmentOf(cluster);
-  const table = shards ? computePlacement({ ...shards, seed, copies: cluster.replicaCount }) : [undefined];
+  const table = shards ? computePlacement({ ...shards, seed, replicaCount: cluster.replicaCount }) : [undefined];
   return table.map((machines) =>
     members.voters.map((id) => ({
-      member: machines === undefined ? nameOf(id) : machineName(present(machines[slotOf(id)], "a replica's machine")),
+      member:
+        machines === undefined ? nameOf(id) : machineName(assertDefined(machines[slotOf(id)], "a replica's machine")),
       role: id === leader ? "leader" : inSync.includes(id) ? "inSync" : "follower",
     })),
   );
@@ -58,7 +59,7 @@ export function listInitialRoles({ cluster, shards, seed }: RunConfig): Shards {
 export interface Target {
   readonly member: string;
   /** The number of shards that the member leads; 0 or 1 in an unsharded cluster. */
-  readonly leads: number;
+  readonly ledShardCount: number;
 }
 
 export type Shards = ReturnType<typeof listRoles>;
@@ -74,8 +75,8 @@ function pickTarget(shards: Shards, members: readonly string[], score: (member: 
     (a, b) =>
       b.scores.map((value, index) => value - (a.scores[index] ?? 0)).find((difference) => difference !== 0) ?? 0,
   );
-  const { member } = present(scoredMembers[0], "a member to fail");
-  return { member, leads: countShards(shards, member, "leader") };
+  const { member } = assertDefined(scoredMembers[0], "a member to fail");
+  return { member, ledShardCount: countShards(shards, member, "leader") };
 }
 
 /**
@@ -100,7 +101,7 @@ export function findFollowerTarget(
   leader: Target,
   preferredVictims: readonly string[] = [],
 ): Target {
-  const roles = leader.leads > 0 ? (["leader"] as const) : (["inSync", "follower"] as const);
+  const roles = leader.ledShardCount > 0 ? (["leader"] as const) : (["inSync", "follower"] as const);
   const ledShards = shards.filter((voters) => countShards([voters], leader.member, ...roles) > 0);
   const otherMembers = listMembers(config).filter((member) => member !== leader.member);
   // A regional quorum suffers only from a second failure in the same region.
@@ -121,7 +122,7 @@ export function findFollowerTarget(
 }
 
 /** The options with which an action names a member. */
-export function aimAt(
+export function toTargetFields(
   { shards }: RunConfig,
   member: string,
 ): { readonly replica: string } | { readonly machine: string } {
@@ -132,7 +133,7 @@ export function aimAt(
 export function findClientBeside(config: RunConfig, member: string): string {
   const clients = clientIds(config.workload.clients);
   const localClient = clients.find((id) => nameMember(config, homeReplicaOf(id, memberCount(config))) === member);
-  return nameOf(localClient ?? present(clients[0], "a client"));
+  return nameOf(localClient ?? assertDefined(clients[0], "a client"));
 }
 
 /** Separates `members` and `client` from all other members and clients, and from the controller. */

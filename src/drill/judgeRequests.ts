@@ -17,12 +17,12 @@ export type Verdict = Pick<FailureTrial, "figures" | "hasOutage" | "recovery">;
 export function haveWritesStopped(requests: RequestsSoFar, { faultLength, isolatedClients }: JudgedFault): boolean {
   const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
   const shardLimit = STOPPED_SHARD_SHARE * faultLength;
-  return listWriteStalls(requests).some(({ client, waited, sinceSuccess }) => {
-    if (!isCounted(client) || waited < shardLimit) return false;
+  return listWriteStalls(requests).some(({ client, duration, sinceSuccess }) => {
+    if (!isCounted(client) || duration < shardLimit) return false;
     const isShardSilent = [...sinceSuccess].every(
       ([otherClient, silence]) => !isCounted(otherClient) || silence >= shardLimit,
     );
-    return isShardSilent || waited >= STOPPED_CLIENT_SHARE * faultLength;
+    return isShardSilent || duration >= STOPPED_CLIENT_SHARE * faultLength;
   });
 }
 

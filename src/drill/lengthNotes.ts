@@ -1,5 +1,5 @@
 /** A cell's notes on the times that the drill chose, wherever the cell's figures may depend on them. */
-import { after, NEVER, toSeconds, ZERO } from "../base/units.ts";
+import { addTime, NEVER, toSeconds, ZERO } from "../base/units.ts";
 import { hasLeader } from "../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import { restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
@@ -20,7 +20,7 @@ function lastsWholeRestart(outage: number, { cluster }: RunConfig): boolean {
   const { controller, replicaCount } = cluster;
   const election = controller?.members === undefined ? ZERO : electionTimeOf(controller);
   const unrelatedDelay =
-    countRequiredReplicas(cluster) < replicaCount ? after(controller?.promotionTime ?? ZERO, election) : ZERO;
+    countRequiredReplicas(cluster) < replicaCount ? addTime(controller?.promotionTime ?? ZERO, election) : ZERO;
   return outage - toSeconds(unrelatedDelay) >= WHOLE_RESTART_SHARE * toSeconds(restartTimeOf(cluster));
 }
 

@@ -12,7 +12,12 @@ type Sequence = readonly LossStep[];
 
 /** The state of a search before its first run. */
 export function createLossSearch(includesDiskLoss: boolean): LossSearch {
-  return { status: "searching", sequences: 0, includesDiskLoss, level: { steps: 0, tried: 0, total: 1, allowed: 1 } };
+  return {
+    status: "searching",
+    sequences: 0,
+    includesDiskLoss,
+    level: { steps: 0, triedCount: 0, total: 1, allowedCount: 1 },
+  };
 }
 
 /** Runs the sequences until one loses a write. The results have no gaps, and end with the first loss in the list. */
@@ -48,34 +53,34 @@ async function runUntilLoss(
 
 /** The result does not depend on the number of workers, or on the order in which trials finish. */
 export async function findShortestLoss(
-  { tested }: Pick<DrillColumn, "tested">,
+  { testedSetup }: Pick<DrillColumn, "testedSetup">,
   includesDiskLoss: boolean,
   runner: TrialRunner,
   onProgress?: (search: LossSearch) => void,
   maxSequences: number = MAX_LOSS_SEQUENCES,
 ): Promise<LossSearch> {
-  const config = configOfSetup(tested);
+  const config = configOfSetup(testedSetup);
   // The run without faults only finds the members' roles, so it is not counted.
   let level: readonly Sequence[] = [[]];
   let sequences = 0;
   for (let length = 0; level.length > 0; length += 1) {
     const allowedSequences = length === 0 ? level : level.slice(0, maxSequences - sequences);
-    const size = { steps: length, total: level.length, allowed: allowedSequences.length };
+    const size = { steps: length, total: level.length, allowedCount: allowedSequences.length };
     const report = (triedCount: number): void =>
       onProgress?.({
         status: "searching",
         sequences: sequences + triedCount,
         includesDiskLoss,
-        level: { ...size, tried: triedCount },
+        level: { ...size, triedCount },
       });
     report(0);
-    const trials = await runUntilLoss(tested, allowedSequences, runner, length === 0 ? undefined : report);
+    const trials = await runUntilLoss(testedSetup, allowedSequences, runner, length === 0 ? undefined : report);
     if (length > 0) sequences += trials.length;
     const trial = trials.at(-1);
     if (trial !== undefined && trial.lostWrites + trial.lostItems > 0)
       return { status: "found", trial, sequences, includesDiskLoss };
     if (allowedSequences.length < level.length)
-      return { status: "limited", sequences, includesDiskLoss, level: { ...size, tried: trials.length } };
+      return { status: "limited", sequences, includesDiskLoss, level: { ...size, triedCount: trials.length } };
     if (length === MAX_LOSS_STEPS) break;
     // Every run ends with a repair, so healing as the last step would only repeat a shorter sequence.
     const isUseful = ({ kind }: LossStep): boolean => kind !== "heal" || length + 1 < MAX_LOSS_STEPS;

@@ -12,14 +12,14 @@ function formatMaxSteps(steps: number): string {
   return steps === 1 ? "1 step" : `up to ${steps} steps`;
 }
 
-function formatTried({ tried, total }: SearchLevel): string {
-  return `${formatCount(tried)} of ${plural(total, "sequence")}`;
+function formatTried({ triedCount, total }: SearchLevel): string {
+  return `${formatCount(triedCount)} of ${plural(total, "sequence")}`;
 }
 
 /** The sequences of the levels that have ended. Undefined until the first one has. */
 function describeEndedLevels({ sequences, level }: UnfinishedSearch): string | undefined {
   if (level.steps < 2) return undefined;
-  return `${plural(sequences - level.tried, "sequence")} of ${formatMaxSteps(level.steps - 1)}`;
+  return `${plural(sequences - level.triedCount, "sequence")} of ${formatMaxSteps(level.steps - 1)}`;
 }
 
 function prefixEndedLevels(search: UnfinishedSearch, text: string): string {
@@ -30,7 +30,7 @@ function prefixEndedLevels(search: UnfinishedSearch, text: string): string {
 function describeProgress(search: UnfinishedSearch): string {
   const { level } = search;
   if (level.steps === 0) return "Starting with a run without faults…";
-  const limit = level.allowed < level.total ? ` (the search stops at ${formatCount(level.allowed)})` : "";
+  const limit = level.allowedCount < level.total ? ` (the search stops at ${formatCount(level.allowedCount)})` : "";
   return prefixEndedLevels(search, `Trying ${plural(level.steps, "step")}: ${formatTried(level)}${limit}`);
 }
 
@@ -67,9 +67,9 @@ export function describeCancelledSearch(search: UnfinishedSearch): string {
 }
 
 /** Short enough for one line of a terminal. */
-export function formatSearchProgress({ steps, tried, total }: SearchLevel): string {
+export function formatSearchProgress({ steps, triedCount, total }: SearchLevel): string {
   if (steps === 0) return "starting the search for a lost write";
-  const count = `(${formatCount(tried)} of ${formatCount(total)})`;
+  const count = `(${formatCount(triedCount)} of ${formatCount(total)})`;
   if (steps === 1) return `looking for a loss in 1 step ${count}`;
   return `no loss found in ${formatMaxSteps(steps - 1)}, trying ${steps} ${count}`;
 }

@@ -1,5 +1,5 @@
 /** Fills in the drill's table. The final table does not depend on the order in which results arrive. */
-import { assert, present } from "../base/assert.ts";
+import { assert, assertDefined } from "../base/assert.ts";
 import { summarizeCell } from "./cellResult.ts";
 import { listCellTasks } from "./drillPlan.ts";
 import type { DrillCell, DrillColumn, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
@@ -20,7 +20,7 @@ interface PlannedCell {
 function planCells(table: DrillTable): readonly PlannedCell[] {
   return (table.columns[0]?.cells ?? []).flatMap((_, row) =>
     table.columns.map((cluster, column) => {
-      const cell = present(cluster.cells[row], "a cell for each failure");
+      const cell = assertDefined(cluster.cells[row], "a cell for each failure");
       const bySeed = Array.from({ length: table.seeds }, (_seed, index) =>
         listCellTasks(cluster, cell, index + 1).map((task) => ({ task })),
       );
@@ -43,7 +43,7 @@ function updateCell(cell: DrillCell, { bySeed }: PlannedCell): DrillCell {
 }
 
 function recordRun(table: DrillTable, plannedCell: PlannedCell): DrillTable {
-  const column = present(table.columns[plannedCell.column], "the cell's column");
+  const column = assertDefined(table.columns[plannedCell.column], "the cell's column");
   const cells = column.cells.map((cell, row) => (row === plannedCell.row ? updateCell(cell, plannedCell) : cell));
   return {
     ...table,
@@ -71,8 +71,8 @@ export async function runDrill(
     runner,
     (trial, position) => {
       assert(trial.kind === "failure", "a failure's task gave another kind of result");
-      const { cell, run } = present(queue[position], "a planned run");
-      run.trial = withdrawAgreement(trial, present(plan.columns[cell.column], "the cell's column"));
+      const { cell, run } = assertDefined(queue[position], "a planned run");
+      run.trial = withdrawAgreement(trial, assertDefined(plan.columns[cell.column], "the cell's column"));
       table = recordRun(table, cell);
       onProgress?.(table);
       return "continue";
@@ -84,5 +84,5 @@ export async function runDrill(
 /** Runs the cells of one column from `planColumn`. The column may have been cut down to some of its cells. */
 export async function runColumn(column: DrillColumn, seeds: number, runner: TrialRunner): Promise<DrillColumn> {
   const plan = { columns: [column], seeds, longestFault: column.faultLength, finishedRuns: 0, totalRuns: 0 };
-  return present((await runDrill(plan, runner)).columns[0], "the column");
+  return assertDefined((await runDrill(plan, runner)).columns[0], "the column");
 }

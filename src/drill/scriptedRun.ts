@@ -2,8 +2,8 @@
  * A run whose scenario is written while it runs, so that a fault can name whichever replica leads at that moment. The
  * run takes only commands that were compiled from the scenario, so the finished file repeats it exactly.
  */
-import { present } from "../base/assert.ts";
-import { after, type Micros, micros, seconds, ZERO } from "../base/units.ts";
+import { assertDefined } from "../base/assert.ts";
+import { addTime, type Micros, micros, seconds, ZERO } from "../base/units.ts";
 import { datasetByName } from "../data/datasets/dataset.ts";
 import { serializeDuration } from "../data/formats/duration.ts";
 import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
@@ -53,11 +53,11 @@ export class ScriptedRun {
   }
 
   wait(duration: Micros): void {
-    const [end, routine] = [after(this.#now, duration), this.#routine];
+    const [end, routine] = [addTime(this.#now, duration), this.#routine];
     while (routine !== undefined && routine.at <= end) {
       this.#advanceTo(routine.at);
       routine.work();
-      routine.at = after(routine.at, routine.interval);
+      routine.at = addTime(routine.at, routine.interval);
     }
     this.#advanceTo(end);
   }
@@ -70,7 +70,7 @@ export class ScriptedRun {
 
   /** Advances until `isBusy` returns false, but by no more than `limit`. */
   waitWhile(isBusy: () => boolean, limit: Micros): void {
-    const end = after(this.#now, limit);
+    const end = addTime(this.#now, limit);
     while (this.#now < end && isBusy()) this.wait(POLL_INTERVAL);
   }
 
@@ -84,11 +84,14 @@ export class ScriptedRun {
   act(...actions: readonly ActionFile[]): void {
     const at = serializeDuration(this.#now);
     this.#actions.push(...actions.map((action) => ({ at, ...action })));
-    const compiled = compileScenario({ ...this.#file, actions: this.#actions }, { until: after(this.#now, micros(1)) });
+    const compiled = compileScenario(
+      { ...this.#file, actions: this.#actions },
+      { until: addTime(this.#now, micros(1)) },
+    );
     if (!compiled.ok) throw new Error(`The drill wrote an invalid scenario: ${compiled.problem}`);
     const { commands } = compiled.value;
     for (let index = this.run.commands.length; index < commands.length; index += 1)
-      this.run.take(present(commands[index], "a command"));
+      this.run.applyCommand(assertDefined(commands[index], "a command"));
   }
 
   /** The scenario file of the run so far. */

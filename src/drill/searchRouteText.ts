@@ -4,12 +4,12 @@ import { toMillis, toSeconds } from "../base/units.ts";
 import { countNodes } from "../data/scenarios/databases/nodeCount.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import {
-  anyMayAnswer,
+  canAnyReplicaAnswer,
   effectiveReadPolicy,
   forwardsSearches,
   onlyLeaderAnswers,
   rotatesAllRequests,
-  waitsForR,
+  usesReadQuorum,
 } from "../model/protocol/config/effectiveConfig.ts";
 import type { LoadBalancing } from "../model/protocol/overload/overload.ts";
 import type { Routing } from "../model/protocol/shards/shards.ts";
@@ -34,14 +34,14 @@ function describeTarget({ cluster, shards, workload }: RunConfig): string {
     ? " That replica forwards each to a random replica that it believes alive."
     : "";
   const target = `Searches go to ${route}${scope}${exception}.${forwardingText}`;
-  if (waitsForR(cluster))
+  if (usesReadQuorum(cluster))
     return cluster.readQuorum === 1 ? target : `${target} An answer needs ${cluster.readQuorum} replicas.`;
   return policy === "any" ? target : `${target} An answer needs ${SEARCH_TARGETS[policy]}.`;
 }
 
 function describeRepeats({ cluster, workload: { askAgainAfter, clientTimeout, retries = 0 } }: RunConfig): string {
   const doesHedge =
-    anyMayAnswer(cluster) && cluster.replicaCount > 1 && askAgainAfter > 0 && askAgainAfter < clientTimeout;
+    canAnyReplicaAnswer(cluster) && cluster.replicaCount > 1 && askAgainAfter > 0 && askAgainAfter < clientTimeout;
   const hedgingText = doesHedge
     ? `A slow search also goes to another replica after ${toMillis(askAgainAfter)} ms (hedging).`
     : "A slow search is not sent to a second replica (no hedging).";

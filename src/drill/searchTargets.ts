@@ -7,7 +7,7 @@ import type { ReadPolicy, RunConfig } from "../model/protocol/config/config.ts";
 
 /** Empty if the database has no leader to choose, or has a setting of its own for the choice. */
 export function listSearchTargets(config: RunConfig, preset: Preset | undefined): readonly ReadPolicy[] {
-  const { whoWrites = "leader", settings } = preset?.database ?? {};
+  const { writeTopology = "leader", settings } = preset?.database ?? {};
   const hasSetting = settings?.groups.some((group) => listMappedOptions(group, config).includes("cluster.readPolicy"));
-  return hasLeader(config.cluster) && whoWrites === "leader" && !hasSetting ? ["any", "leader"] : [];
+  return hasLeader(config.cluster) && writeTopology === "leader" && !hasSetting ? ["any", "leader"] : [];
 }

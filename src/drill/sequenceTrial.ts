@@ -1,8 +1,8 @@
 /** Runs one sequence of faults, repairs everything, and counts the lost writes. */
 
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { capitalize, formatList } from "../base/formatText.ts";
-import { after, between, earlier, type Micros, millis, toSeconds, ZERO } from "../base/units.ts";
+import { addTime, type Micros, millis, minTime, timeBetween, toSeconds, ZERO } from "../base/units.ts";
 import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import { restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
@@ -10,7 +10,7 @@ import { measureClients } from "../model/report/clientMeter.ts";
 import { measureInitialItems } from "../model/report/initialItemMeter.ts";
 import { chooseAbsenceWithinLag, chooseStepInterval, chooseView } from "./drillTiming.ts";
 import type { LossStep, MemberRole, SequenceTask, SequenceTrial } from "./drillTypes.ts";
-import { aimAt, createIsolation, findClientBeside, listRoles } from "./faultTargets.ts";
+import { createIsolation, findClientBeside, listRoles, toTargetFields } from "./faultTargets.ts";
 import { findOpenFaults } from "./lossSteps.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
 
@@ -39,14 +39,14 @@ function planStep(config: RunConfig, step: LossStep, roles: readonly MemberRole[
       return { action: { do: "heal" }, phrase: "heal the network" };
     case "crash":
       return {
-        action: { do: "crash", ...aimAt(config, step.member), silent: false },
+        action: { do: "crash", ...toTargetFields(config, step.member), silent: false },
         phrase: `crash ${describe(step.member)}`,
       };
     case "restart":
-      return { action: { do: "restart", ...aimAt(config, step.member) }, phrase: `restart ${step.member}` };
+      return { action: { do: "restart", ...toTargetFields(config, step.member) }, phrase: `restart ${step.member}` };
     case "wipe":
       return {
-        action: { do: "wipe", ...aimAt(config, step.member) },
+        action: { do: "wipe", ...toTargetFields(config, step.member) },
         phrase: `wipe the disk of ${describe(step.member)}`,
       };
   }
@@ -57,23 +57,23 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   const { run, config } = script;
   const reportNow = measureClients(run);
   const countItems = measureInitialItems(run);
-  const readRoles = (): readonly MemberRole[] => present(listRoles(run)[0], "the first shard");
+  const readRoles = (): readonly MemberRole[] => assertDefined(listRoles(run)[0], "the first shard");
   const interval = chooseStepInterval(config);
   script.wait(FIRST_STEP_AT);
   const readyAt = new Map<string, Micros>();
   const awaitRestart = (member: string): void => {
     const at = readyAt.get(member) ?? ZERO;
-    if (at > script.now) script.wait(between(script.now, at));
+    if (at > script.now) script.wait(timeBetween(script.now, at));
   };
   const faults = steps.map((step) => {
     if (step.kind === "restart" || step.kind === "wipe") awaitRestart(step.member);
-    if (step.kind === "crash") readyAt.set(step.member, after(script.now, restartTimeOf(config.cluster)));
+    if (step.kind === "crash") readyAt.set(step.member, addTime(script.now, restartTimeOf(config.cluster)));
     const previousRoles = readRoles();
     const { action, phrase } = planStep(config, step, previousRoles);
     const leavesLeader =
       step.kind === "crash" && previousRoles.some(({ member, role }) => role === "leader" && member !== step.member);
     script.act(action);
-    script.wait(leavesLeader ? earlier(interval, chooseAbsenceWithinLag(config)) : interval);
+    script.wait(leavesLeader ? minTime(interval, chooseAbsenceWithinLag(config)) : interval);
     return phrase;
   });
   const areStepsEven =
@@ -85,7 +85,7 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   for (const [index, member] of crashed.entries()) {
     if (index > 0) script.wait(interval);
     awaitRestart(member);
-    script.act({ do: "restart", ...aimAt(config, member) });
+    script.act({ do: "restart", ...toTargetFields(config, member) });
   }
   script.settle(interval);
   const about =

@@ -43,7 +43,7 @@ export function presetOfSetup(setup: ClusterSetup): Preset | undefined {
 
 /** The values of `cluster.settings` that are in effect. */
 export function readEnteredSettings(setup: ClusterSetup): SettingValues {
-  return expandSettings(scenarioOfSetup(setup)).entered;
+  return expandSettings(scenarioOfSetup(setup)).effectiveValues;
 }
 
 function formatOptionValue(value: unknown): string {
@@ -74,7 +74,7 @@ function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefi
       SECTIONS.flatMap((section) => listOptions(section === "shards" ? expandPreset(file) : file, section)),
     )
     .filter((path) => !UNLISTED_OPTIONS.test(path) && !coveredOptions.includes(path));
-  return clusters.map(({ setup, config, entered }) => {
+  return clusters.map(({ setup, config, effectiveValues }) => {
     const allOptions = {
       ...setup,
       ...encodeEveryOption(config, undefined),
@@ -84,7 +84,7 @@ function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefi
     const options = paths
       .filter((path) => config.shards !== undefined || !path.startsWith("shards."))
       .map((path) => [path, formatOptionValue(readOption(allOptions, path) ?? readOption(setup, path))]);
-    return { ...readSettings(groups, config, entered), ...Object.fromEntries(options) };
+    return { ...readSettings(groups, config, effectiveValues), ...Object.fromEntries(options) };
   });
 }
 

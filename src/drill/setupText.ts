@@ -4,7 +4,7 @@ import { capitalize, plural } from "../base/formatText.ts";
 import { listSettings } from "../data/databases/equivalentSettings.ts";
 import { countNodes } from "../data/scenarios/databases/nodeCount.ts";
 import { hasController } from "../model/protocol/config/clusterTraits.ts";
-import { waitsForW } from "../model/protocol/config/effectiveConfig.ts";
+import { usesWriteQuorum } from "../model/protocol/config/effectiveConfig.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
 import { listZoneNames } from "./faultTargets.ts";
 import { configWithoutVectors, findChanges, formatChanges, presetOfSetup } from "./setupChanges.ts";
@@ -18,7 +18,7 @@ export function nameSystem(setup: ClusterSetup): string {
   if (preset !== undefined) return preset.title;
   const { cluster } = configWithoutVectors(setup);
   const mode = `${capitalize(cluster.mode)}${hasController(cluster) ? " with a controller" : ""}`;
-  return waitsForW(cluster) ? `${mode}, W = ${cluster.writeQuorum}` : mode;
+  return usesWriteQuorum(cluster) ? `${mode}, W = ${cluster.writeQuorum}` : mode;
 }
 
 /** Such as "PostgreSQL with Patroni, ttl=40". The network, the workload and the controller's zone are not in the name. */

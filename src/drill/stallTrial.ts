@@ -1,7 +1,7 @@
 /** Finds by bisection the shortest stall that costs the leader its office. That is the price of a shorter timeout. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { CONTROLLER, type ReplicaId } from "../base/ids.ts";
-import { after, later, type Micros, micros, millis, toSeconds, ZERO } from "../base/units.ts";
+import { addTime, type Micros, maxTime, micros, millis, toSeconds, ZERO } from "../base/units.ts";
 import { serializeDuration } from "../data/formats/duration.ts";
 import { withOption } from "../data/scenarios/config/optionPaths.ts";
 import { expandSettings } from "../data/scenarios/databases/databaseSettings.ts";
@@ -11,7 +11,7 @@ import { electionTimeoutOf } from "../model/protocol/config/effectiveConfig.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
 import { chooseFaultTime, chooseSettlingTime, findFailureTimeout } from "./drillTiming.ts";
 import type { ClusterSetup, StallTask, StallTrial } from "./drillTypes.ts";
-import { aimAt, listRoles } from "./faultTargets.ts";
+import { listRoles, toTargetFields } from "./faultTargets.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
 
 const SEED = 1;
@@ -24,18 +24,18 @@ const MAX_STALL_FACTOR = 2;
 function withShortestElectionTimeout(setup: ClusterSetup): ClusterSetup {
   const { min } = electionTimeoutOf(configOfSetup(setup).cluster) ?? {};
   if (min === undefined) return setup;
-  const range = [min, after(min, millis(1))].map(serializeDuration);
+  const range = [min, addTime(min, millis(1))].map(serializeDuration);
   return withOption(setupOfScenario(expandSettings(scenarioOfSetup(setup)).file), "cluster.electionTimeout", range);
 }
 
 function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
   const script = new ScriptedRun(withShortestElectionTimeout(setup), SEED);
   const { run, config } = script;
-  const { state } = present(run.clusters[0], "the first shard");
+  const { state } = assertDefined(run.clusters[0], "the first shard");
   let [pingedAt, isDeposed] = [ZERO, false];
   let initialLeader: ReplicaId | undefined;
   addObserver(state, {
-    sent: ({ from, to, sentAt }) => {
+    onSend: ({ from, to, sentAt }) => {
       if (to === CONTROLLER && from === liveLeader(state)?.id) pingedAt = sentAt;
     },
     // A leader that loses its lease and is appointed again has stopped writes, but has not been replaced.
@@ -48,11 +48,11 @@ function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
   });
   script.wait(chooseFaultTime(config));
   const pingInterval = config.cluster.controller?.pingInterval ?? 0;
-  script.wait(later(ZERO, micros(Math.round(pingedAt + WORST_PHASE * pingInterval - script.now))));
+  script.wait(maxTime(ZERO, micros(Math.round(pingedAt + WORST_PHASE * pingInterval - script.now))));
   const leader = listRoles(run)[0]?.find(({ role }) => role === "leader");
   if (leader === undefined) return true;
   [initialLeader, isDeposed] = [liveLeader(state)?.id, false];
-  const targetFields = aimAt(config, leader.member);
+  const targetFields = toTargetFields(config, leader.member);
   script.act(target === "leader" ? { do: "pause", ...targetFields } : { do: "pauseController" });
   script.wait(length);
   script.act(target === "leader" ? { do: "resume", ...targetFields } : { do: "resumeController" });

@@ -26,7 +26,7 @@ export interface FailureRows {
 }
 
 function listPhrases(side: Side, cell: DrillCell, column: DrillColumn): readonly Phrase[] {
-  const { main, lost, gone, notes } = describeCell(cell, column);
+  const { main, lost, dataLoss, notes } = describeCell(cell, column);
   if (!("result" in cell)) return side === "Writes" ? [{ text: main }] : [];
   const { id, result, status } = cell;
   const warnings = listCellWarnings(column, id)
@@ -48,7 +48,7 @@ function listPhrases(side: Side, cell: DrillCell, column: DrillColumn): readonly
     ];
   return [
     { text: main },
-    ...[lost ?? [], gone ?? []].flat().map((text) => ({ text, isLoss: true })),
+    ...[lost ?? [], dataLoss ?? []].flat().map((text) => ({ text, isLoss: true })),
     ...realFindings,
     ...remarks,
   ];

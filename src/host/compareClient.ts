@@ -18,7 +18,7 @@ function copyImportedTables(request: ComparisonRequest): readonly LoadedTable[] 
 export function openComparison(request: ComparisonRequest): RunComparison {
   const tables = copyImportedTables(request);
   const { port1: localPort, port2: service } = new MessageChannel();
-  const start: CompareStart = { service, order: request, tables };
+  const start: CompareStart = { service, request, tables };
   const transferables = [service, ...tables.map(({ vectors }) => vectors.buffer)];
   const worker = launchWorker("compare", { part: "comparison", start }, transferables, (reason) =>
     connection.end("broken", reason),

@@ -23,7 +23,7 @@ const SLICE_MS = 60;
 export interface CompareStart {
   /** The port on which to expose {@link CompareApi}. */
   readonly service: MessagePort;
-  readonly order: ComparisonRequest;
+  readonly request: ComparisonRequest;
   /** Imported vectors that the runs need. */
   readonly tables: readonly LoadedTable[];
 }
@@ -40,7 +40,7 @@ export function createCompareApi(request: ComparisonRequest, clock: RealClock = 
     advance: async () => {
       const deadline = clock.now() + SLICE_MS;
       comparer.advance(() => clock.now() >= deadline);
-      return { share: comparer.share, result: comparer.result };
+      return { fractionDone: comparer.fractionDone, result: comparer.result };
     },
     choose: async (columns) => comparer.choose(columns),
     pictures: async (at, motion) => comparer.pictures(at, motion),
@@ -48,9 +48,9 @@ export function createCompareApi(request: ComparisonRequest, clock: RealClock = 
 }
 
 /** Exposes the comparison on `service`. Returns a function that closes the port. */
-export function serveComparison({ service, order, tables }: CompareStart): () => void {
+export function serveComparison({ service, request, tables }: CompareStart): () => void {
   for (const table of tables) registerLoadedTable(table);
   installFastestKernel();
-  expose(createCompareApi(order), service);
+  expose(createCompareApi(request), service);
   return () => service.close();
 }

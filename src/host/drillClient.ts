@@ -12,7 +12,7 @@ export function openTrialPool(): WorkerPool<TrialTask, TrialResult> {
     const connection = connectPlanWorker("drill", "the drill");
     return {
       run: (task) => connection.call((thread) => thread.trial(task)),
-      isAlive: () => connection.ended === undefined,
+      isAlive: () => connection.endError === undefined,
       end: () => connection.end("closed", "it was cancelled"),
     };
   });

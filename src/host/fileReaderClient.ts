@@ -23,7 +23,7 @@ function connectWorker(subject: string): Connection {
     worker.terminate();
     localPort.close();
   };
-  const connection: Connection = new RpcConnection(subject, localPort, end, { patience: NO_TIMEOUT });
+  const connection: Connection = new RpcConnection(subject, localPort, end, { timeoutMs: NO_TIMEOUT });
   return connection;
 }
 
@@ -32,7 +32,7 @@ export function createFileReader(connect: Connect): ReadFileInWorker {
   return (file, name, choices, onProgress) => {
     const connection = connect("reading stopped");
     const cancel = (): void => connection.end("closed", "it was cancelled");
-    const report = proxy((fraction: number) => (connection.ended === undefined ? onProgress(fraction) : undefined));
+    const report = proxy((fraction: number) => (connection.endError === undefined ? onProgress(fraction) : undefined));
     const result = connection
       .call((api) => api.read(file, name, choices, report))
       .catch((error: unknown) => unreadableFileResult(name, error))
@@ -49,7 +49,7 @@ export function createEmbeddingService(connect: Connect): EmbeddingService {
   const cancel = (): void => connection?.end("closed", "it was cancelled.");
   const call = async <Result>(invoke: (api: FileReaderApi) => Promise<Result>): Promise<Result> => {
     clearTimeout(idleTimer);
-    if (connection === undefined || connection.ended !== undefined) {
+    if (connection === undefined || connection.endError !== undefined) {
       connection = connect("Embedding stopped");
       hasFailed = false;
     }

@@ -2,12 +2,19 @@
  * Delta-encodes the frames that the simulation worker sends to the main thread. Fields that rarely change are sent only
  * when they differ or when the receiver missed the previous frame. The same holds for each message in flight.
  */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
 import type { Frame, MessageFrame } from "../model/protocol/frame.ts";
 
 /** Frame fields that change only on a user command, an election or a fault. */
-export type RarelyChangedField = "config" | "groups" | "cuts" | "receipts" | "searches" | "verdicts" | "leaderships";
+export type RarelyChangedField =
+  | "config"
+  | "groups"
+  | "disconnectedLinks"
+  | "receipts"
+  | "searches"
+  | "verdicts"
+  | "leaderships";
 
 /** A frame in which unchanged fields are undefined. */
 export type FrameDelta = Omit<Frame, RarelyChangedField | "flights"> & {
@@ -16,7 +23,7 @@ export type FrameDelta = Omit<Frame, RarelyChangedField | "flights"> & {
   /** A number stands for the unchanged message at that position in the previous frame. */
   readonly flights: readonly (MessageFrame | number)[];
   /** Sequence number, starting at 1 in each worker. */
-  readonly number: number;
+  readonly frameNumber: number;
 };
 
 export class FrameDeltaEncoder {
@@ -24,17 +31,17 @@ export class FrameDeltaEncoder {
   #lastSentFrame: Frame | undefined;
 
   /** Encodes `frame`. `knownFrameNumber` is the sequence number of the last frame that the main thread received. */
-  news(frame: Frame, knownFrameNumber: number): FrameDelta {
+  encode(frame: Frame, knownFrameNumber: number): FrameDelta {
     const baseFrame = knownFrameNumber === this.#frameNumber ? this.#lastSentFrame : undefined;
     this.#frameNumber += 1;
     this.#lastSentFrame = frame;
     return {
       ...frame,
-      number: this.#frameNumber,
+      frameNumber: this.#frameNumber,
       flights: encodeFlights(baseFrame?.flights ?? [], frame.flights),
       config: omitIfEqual(baseFrame?.config, frame.config),
       groups: omitIfEqual(baseFrame?.groups, frame.groups),
-      cuts: omitIfEqual(baseFrame?.cuts, frame.cuts),
+      disconnectedLinks: omitIfEqual(baseFrame?.disconnectedLinks, frame.disconnectedLinks),
       receipts: omitIfEqual(baseFrame?.receipts, frame.receipts),
       searches: omitIfEqual(baseFrame?.searches, frame.searches),
       verdicts: omitIfEqual(baseFrame?.verdicts, frame.verdicts),
@@ -60,26 +67,29 @@ export class FrameDeltaDecoder {
   #knownFrameNumber = 0;
   #previous: Frame | undefined;
 
-  get known(): number {
+  get lastFrameNumber(): number {
     return this.#knownFrameNumber;
   }
 
-  whole({ number, ...changes }: FrameDelta): Frame {
+  decode({ frameNumber, ...changes }: FrameDelta): Frame {
     const previous = this.#previous;
     const frame: Frame = {
       ...changes,
       flights: changes.flights.map((flight) =>
-        typeof flight === "number" ? present(previous?.flights[flight], "a message in flight") : flight,
+        typeof flight === "number" ? assertDefined(previous?.flights[flight], "a message in flight") : flight,
       ),
-      config: present(changes.config ?? previous?.config, "the configuration"),
-      groups: present(changes.groups ?? previous?.groups, "the groups"),
-      cuts: present(changes.cuts ?? previous?.cuts, "the cuts"),
-      receipts: present(changes.receipts ?? previous?.receipts, "the receipts"),
-      searches: present(changes.searches ?? previous?.searches, "the searches"),
-      verdicts: present(changes.verdicts ?? previous?.verdicts, "the verdicts"),
-      leaderships: present(changes.leaderships ?? previous?.leaderships, "the leaderships"),
+      config: assertDefined(changes.config ?? previous?.config, "the configuration"),
+      groups: assertDefined(changes.groups ?? previous?.groups, "the groups"),
+      disconnectedLinks: assertDefined(
+        changes.disconnectedLinks ?? previous?.disconnectedLinks,
+        "the disconnected links",
+      ),
+      receipts: assertDefined(changes.receipts ?? previous?.receipts, "the receipts"),
+      searches: assertDefined(changes.searches ?? previous?.searches, "the searches"),
+      verdicts: assertDefined(changes.verdicts ?? previous?.verdicts, "the verdicts"),
+      leaderships: assertDefined(changes.leaderships ?? previous?.leaderships, "the leaderships"),
     };
-    this.#knownFrameNumber = number;
+    this.#knownFrameNumber = frameNumber;
     this.#previous = frame;
     return frame;
   }

@@ -7,7 +7,7 @@
 import { errorMessage } from "../base/formatText.ts";
 import { type HashText, hashText } from "../base/hash.ts";
 import type { ReplicaId } from "../base/ids.ts";
-import { after, earlier, type Micros, NEVER, seconds } from "../base/units.ts";
+import { addTime, type Micros, minTime, NEVER, seconds } from "../base/units.ts";
 import { applyCommand, applyScheduledFault } from "../model/cluster/applyCommand.ts";
 import { memberOf } from "../model/cluster/applyEffects.ts";
 import { toRecordedCommand, validateUserCommand } from "../model/cluster/commandTargets.ts";
@@ -131,7 +131,7 @@ export class HostedRun extends ClusterPosition {
   }
 
   /** The locally replayed run, or undefined once its replicas have moved to the host. */
-  get held(): Run | undefined {
+  get localRun(): Run | undefined {
     return this.#localRun;
   }
 
@@ -152,7 +152,10 @@ export class HostedRun extends ClusterPosition {
   /** Makes the run wait for the index of a replica that has just started, if much of it is still to be built. */
   async #trackIndexProgress(id: ReplicaId): Promise<void> {
     if (this.state.config.cluster.searchIndex === undefined) return;
-    const progress = await attributeErrors(id, this.#host.look(id, "buildIndex", { budget: 0, ahead: undefined }));
+    const progress = await attributeErrors(
+      id,
+      this.#host.query(id, "buildIndex", { budget: 0, upcomingIndex: undefined }),
+    );
     if (isFarBehind(progress)) this.#indexProgress.set(id, progress);
   }
 
@@ -190,7 +193,7 @@ export class HostedRun extends ClusterPosition {
     await this.handOver();
     const plan = this.#scheduling.lookahead ? planWindow : planEvent;
     for (;;) {
-      const stop = earlier(endTime, this.#nextCommandOrFaultAt());
+      const stop = minTime(endTime, this.#nextCommandOrFaultAt());
       const window = plan(this.state, stop);
       if (window !== undefined) await this.#run(window);
       else if (!(await this.#applyDueCommand(stop))) return true;
@@ -211,7 +214,7 @@ export class HostedRun extends ClusterPosition {
     await this.handOver();
     await this.#buildIndexes(() => false);
     const { state } = this;
-    const stop = earlier(earlier(after(state.now, STEP_HORIZON), limit), this.#nextCommandOrFaultAt());
+    const stop = minTime(minTime(addTime(state.now, STEP_HORIZON), limit), this.#nextCommandOrFaultAt());
     const window = planEvent(state, stop);
     if (window !== undefined) return await this.#run(window);
     while (await this.#applyDueCommand(stop)) {
@@ -230,14 +233,14 @@ export class HostedRun extends ClusterPosition {
   ): Promise<RecordedOutcome> {
     await this.settle();
     const problem = validateUserCommand(this.state, command);
-    if (problem !== undefined) return { taken: false, problem };
+    if (problem !== undefined) return { isAccepted: false, problem };
     beforeApply();
     const commandsBefore = this.commands.length;
     const script = this.#inputs.commands.slice(commandsBefore).filter((timedCommand) => timedCommand.script === true);
     const recorded = { at: this.state.now, command: toRecordedCommand(this.state, command, script) };
     this.#inputs = withUserCommand(this.#inputs, commandsBefore, recorded);
     await this.#apply(recorded);
-    return { taken: true, recorded, before: commandsBefore };
+    return { isAccepted: true, recorded, commandsBefore };
   }
 
   /**
@@ -257,9 +260,9 @@ export class HostedRun extends ClusterPosition {
   }
 
   /** Runs one of the {@link ReplicaQueries} in whichever thread holds the replica. */
-  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
+  async query<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
     const replica = this.#localRun?.replicas.get(id);
-    return replica === undefined ? await this.#host.look(id, name, ...args) : queryReplica(replica, name, ...args);
+    return replica === undefined ? await this.#host.query(id, name, ...args) : queryReplica(replica, name, ...args);
   }
 
   /** Builds the indexes that the next search needs. Returns false if stopped early. */
@@ -285,10 +288,10 @@ export class HostedRun extends ClusterPosition {
   async prepareIndex(upcomingIndex: SearchIndexConfig, budget: number): Promise<IndexProgress> {
     await this.settle();
     await this.handOver();
-    const request = { budget, ahead: upcomingIndex };
+    const request = { budget, upcomingIndex };
     return totalProgress(
       await settleAll(
-        this.#host.running().map((id) => attributeErrors(id, this.#host.look(id, "buildIndex", request))),
+        this.#host.running().map((id) => attributeErrors(id, this.#host.query(id, "buildIndex", request))),
       ),
     );
   }
@@ -300,7 +303,7 @@ export class HostedRun extends ClusterPosition {
         const upcomingIndex = this.#isPreparing ? getRequestedIndex(this.#preparedCommand) : undefined;
         const progress = await attributeErrors(
           id,
-          this.#host.look(id, "buildIndex", { budget: INDEX_SLICE_MS, ahead: upcomingIndex }),
+          this.#host.query(id, "buildIndex", { budget: INDEX_SLICE_MS, upcomingIndex }),
         );
         if (progress.done < progress.total) this.#indexProgress.set(id, progress);
         else this.#indexProgress.delete(id);
@@ -323,11 +326,11 @@ export class HostedRun extends ClusterPosition {
 
   /** The time of the next event, command or scheduled fault. */
   get dueAt(): Micros {
-    return earlier(nextEventAt(this.state), this.#nextCommandOrFaultAt());
+    return minTime(nextEventAt(this.state), this.#nextCommandOrFaultAt());
   }
 
   #nextCommandOrFaultAt(): Micros {
-    return earlier(this.#nextCommand?.at ?? NEVER, nextScheduledFaultAt(this.state));
+    return minTime(this.#nextCommand?.at ?? NEVER, nextScheduledFaultAt(this.state));
   }
 
   async #run(window: LookaheadWindow): Promise<void> {

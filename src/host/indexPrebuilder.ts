@@ -17,7 +17,7 @@ export type BuildSlice = (index: SearchIndexConfig, budget: number) => Promise<I
 const SLICE_MS = 40;
 
 const CANCELLED_OUTCOME: RecordedOutcome = {
-  taken: false,
+  isAccepted: false,
   problem: { field: "index", message: "Building the index was cancelled. Nothing has changed." },
 };
 
@@ -49,7 +49,7 @@ export class IndexPrebuilder {
   }
 
   /** Calls `execute`, which executes `command`. If the command sets a search index, that index is built first. */
-  async before(command: UserCommand, execute: () => Promise<RecordedOutcome>): Promise<RecordedOutcome> {
+  async buildBefore(command: UserCommand, execute: () => Promise<RecordedOutcome>): Promise<RecordedOutcome> {
     if (command.kind !== "setSearchIndex" || command.index === undefined) return await execute();
     const { index } = command;
     this.#generation += 1;
@@ -58,7 +58,7 @@ export class IndexPrebuilder {
     try {
       for (let isBuilt = false; !isBuilt; ) {
         if (count !== this.#generation) return CANCELLED_OUTCOME;
-        const progress = await this.#queue.take(() => this.#build(index, SLICE_MS));
+        const progress = await this.#queue.enqueue(() => this.#build(index, SLICE_MS));
         this.#progress = progress;
         isBuilt = progress === undefined || progress.done === progress.total;
         if (!isBuilt) await yieldToOtherTasks(this.#clock);

@@ -12,10 +12,10 @@ import type { IndexEvaluation, IndexQueries } from "./replicaIndex.ts";
 /** The `k` of each test query. */
 const NEIGHBOURS = 10;
 
-/** A replica's last results. `standing` is the cache key. */
+/** A replica's last results. `cacheKey` is the cache key. */
 interface CachedEvaluation {
-  readonly standing: string;
-  readonly examined: IndexEvaluation;
+  readonly cacheKey: string;
+  readonly evaluation: IndexEvaluation;
 }
 
 const cache = new WeakMap<AnyHostedRun, Map<ReplicaId, CachedEvaluation>>();
@@ -39,9 +39,9 @@ async function evaluateReplica(run: AnyHostedRun, member: Member, question: Inde
   cache.set(run, runCache);
   const cacheKey = buildCacheKey(run.state, member);
   const cached = runCache.get(member.id);
-  if (cached?.standing === cacheKey) return cached.examined;
-  const evaluation = await run.look(member.id, "examine", question, run.isExact);
-  if (!mayLackSetting(run.state, member)) runCache.set(member.id, { standing: cacheKey, examined: evaluation });
+  if (cached?.cacheKey === cacheKey) return cached.evaluation;
+  const evaluation = await run.query(member.id, "examine", question, run.isExact);
+  if (!mayLackSetting(run.state, member)) runCache.set(member.id, { cacheKey, evaluation });
   return evaluation;
 }
 
@@ -100,7 +100,7 @@ export async function buildIndexReport(run: AnyHostedRun): Promise<IndexReport> 
         ? undefined
         : {
             replicas: converged.map(({ id }) => id),
-            differing: findDisagreements(answers, questions, catalogue),
+            differingQueries: findDisagreements(answers, questions, catalogue),
           },
   };
 }

@@ -2,7 +2,7 @@
  * Follows one item on a copy of the open run, which has its own checkpoints. The copy is traced from time 0, so the
  * result is the same whenever the user began to follow, and the open run cannot be affected.
  */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
 import { NEVER } from "../base/units.ts";
 import { everyFewEvents, getShard, type Run } from "../model/cluster/run.ts";
@@ -68,7 +68,7 @@ export class ItemFollower {
     const end = this.#clock.now() + budgetMs * (this.#isShown ? SHOWN_BUDGET_FACTOR : 1);
     const shouldStop = (): boolean => {
       if (!this.#isCheckDue()) return false;
-      this.#timeline.look(replay.run, moment);
+      this.#timeline.checkpointIfDue(replay.run, moment);
       return this.#clock.now() >= end;
     };
     this.#isShown = replay.hasFound || replay.advance(shouldStop);
@@ -96,7 +96,7 @@ export class ItemFollower {
   #adopt(inputs: RunInputs): void {
     const previous = this.#timeline.inputs;
     if (inputs === previous) return;
-    this.#timeline.follow(inputs);
+    this.#timeline.switchInputs(inputs);
     const run = this.#replay?.run;
     if (run === undefined) return;
     const executedCount = run.commands.length;
@@ -105,13 +105,13 @@ export class ItemFollower {
   }
 
   #readTraces(run: Run): readonly ItemTrace[] {
-    return present(this.#tracers.get(run), "a run's tracers").map((tracer) => tracer.read());
+    return assertDefined(this.#tracers.get(run), "a run's tracers").map((tracer) => tracer.read());
   }
 
   #build(run: Run, shownShard: number): FollowedItem {
     const traces = this.#readTraces(run);
     const homeShard = traces.findIndex(({ records }) => records.length > 0);
     const shard = homeShard < 0 ? shownShard : homeShard;
-    return buildFollowedItem(getShard(run, shard).state, present(traces[shard], "a trace"), shard, run.at);
+    return buildFollowedItem(getShard(run, shard).state, assertDefined(traces[shard], "a trace"), shard, run.at);
   }
 }

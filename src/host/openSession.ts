@@ -45,14 +45,14 @@ interface OpenOptions {
   readonly inputs?: RunInputs;
   readonly at?: Micros;
   /** Set to false to open the run paused. */
-  readonly plays?: boolean;
+  readonly startsPlaying?: boolean;
   /** Tests set this to false to process one event at a time. The history is the same. */
   readonly lookahead?: boolean;
 }
 
 /** The simulation worker, its connection and its replica workers. All are replaced together if it fails. */
 class SimulationWorker {
-  readonly line: RpcConnection<SimulationApi>;
+  readonly connection: RpcConnection<SimulationApi>;
   readonly supply: ReplicaWorkers;
   /** The digest of the imported vectors that the worker holds for its open run. */
   vectors: HashText | undefined;
@@ -60,11 +60,11 @@ class SimulationWorker {
 
   constructor(
     replicas: readonly ReplicaId[],
-    { lookahead, runsBefore }: Pick<SimulationStart, "lookahead" | "runsBefore">,
+    { lookahead, lastRunId }: Pick<SimulationStart, "lookahead" | "lastRunId">,
     onEnd: () => void,
   ) {
     this.supply = new ReplicaWorkers((worker, reason) => {
-      this.line.call((simulation) => simulation.workerBroke(worker, reason)).catch(() => undefined);
+      this.connection.call((simulation) => simulation.workerBroke(worker, reason)).catch(() => undefined);
     });
     const readyPorts = replicas.map((id): readonly [ReplicaId, WorkerPort] => [id, this.supply.make(id)]);
     const supplyChannel = new MessageChannel();
@@ -73,15 +73,15 @@ class SimulationWorker {
     const start: SimulationStart = {
       supply: supplyChannel.port2,
       service: serviceChannel.port2,
-      ready: readyPorts,
+      readyPorts,
       lookahead,
-      runsBefore,
+      lastRunId,
     };
     const ports = [start.supply, start.service, ...readyPorts.map(([, { port }]) => port)];
-    const worker = launchWorker("event loop", { part: "loop", order: start }, ports, (reason) =>
-      this.line.end("broken", reason),
+    const worker = launchWorker("event loop", { part: "loop", task: start }, ports, (reason) =>
+      this.connection.end("broken", reason),
     );
-    this.line = new RpcConnection("the event loop", serviceChannel.port1, () => {
+    this.connection = new RpcConnection("the event loop", serviceChannel.port1, () => {
       worker.terminate();
       this.supply.close();
       supplyChannel.port1.close();
@@ -174,7 +174,9 @@ class WorkerSession implements PageSession {
   async pull(followedId?: string): Promise<Frame> {
     try {
       const { frames } = this.#thread;
-      const frame = frames.whole(await this.#callQuietly((simulation) => simulation.pull(frames.known, followedId)));
+      const frame = frames.decode(
+        await this.#callQuietly((simulation) => simulation.pull(frames.lastFrameNumber, followedId)),
+      );
       internEmbeddings(this.#table, frame.events);
       if (frame.preview !== undefined) return frame;
       this.#lastFrame = frame;
@@ -182,7 +184,7 @@ class WorkerSession implements PageSession {
       return frame;
     } catch (error) {
       // After any error, the page keeps the last frame, with the error in it.
-      if (this.#lastFrame === undefined || this.#thread.line.ended?.end === "closed") throw error;
+      if (this.#lastFrame === undefined || this.#thread.connection.endError?.end === "closed") throw error;
       return toFailureFrame(this.#lastFrame, error);
     }
   }
@@ -190,9 +192,9 @@ class WorkerSession implements PageSession {
   async command(command: UserCommand, shard?: number): Promise<CommandOutcome> {
     if (this.#isBroken()) return rejectCommand("The event loop has stopped. Restart the run.");
     const outcome = await this.#call((simulation) => simulation.session.record(command, shard));
-    if (outcome.taken) {
-      const { recorded, before } = outcome;
-      this.#inputs = withUserCommand(this.#inputs, before, recorded);
+    if (outcome.isAccepted) {
+      const { recorded, commandsBefore } = outcome;
+      this.#inputs = withUserCommand(this.#inputs, commandsBefore, recorded);
       this.#lastKnownTime = recorded.at;
     }
     return toCommandOutcome(outcome);
@@ -220,8 +222,8 @@ class WorkerSession implements PageSession {
     return this.#callIfAlive((simulation) => simulation.session.pause());
   }
 
-  hold(at: Micros | undefined): Promise<void> {
-    return this.#callIfAlive((simulation) => simulation.session.hold(at));
+  holdAt(at: Micros | undefined): Promise<void> {
+    return this.#callIfAlive((simulation) => simulation.session.holdAt(at));
   }
 
   setPlaybackRate(rate: number): Promise<void> {
@@ -263,27 +265,28 @@ class WorkerSession implements PageSession {
     return this.#callIfAlive((simulation) => simulation.session.runTo(at));
   }
 
-  readonly ask: QueryRun = (question, ...args) => this.#call((simulation) => simulation.session.ask(question, ...args));
+  readonly query: QueryRun = (question, ...args) =>
+    this.#call((simulation) => simulation.session.query(question, ...args));
 
   callsInFlight(): Promise<number> {
     return this.#callQuietly((simulation) => simulation.callsInFlight());
   }
 
   close(): void {
-    this.#thread.line.end("closed", "the session was closed");
+    this.#thread.connection.end("closed", "the session was closed");
   }
 
   #newThread(inputs: RunInputs): SimulationWorker {
-    const runsBefore = this.#threads * RUN_IDS_PER_WORKER;
+    const lastRunId = this.#threads * RUN_IDS_PER_WORKER;
     this.#threads += 1;
     const { cluster, shards } = inputs.config;
     const replicas = shards === undefined ? replicaIds(cluster.replicaCount) : [];
-    return new SimulationWorker(replicas, { lookahead: this.#usesLookahead, runsBefore }, () => this.#reportActivity());
+    return new SimulationWorker(replicas, { lookahead: this.#usesLookahead, lastRunId }, () => this.#reportActivity());
   }
 
   #isBroken(): boolean {
-    const { ended } = this.#thread.line;
-    return ended !== undefined && ended.end !== "closed";
+    const { endError } = this.#thread.connection;
+    return endError !== undefined && endError.end !== "closed";
   }
 
   #reportActivity(): void {
@@ -304,7 +307,7 @@ class WorkerSession implements PageSession {
 
   /** Calls the worker without waking the page. Use this only for calls that cannot change the next frame. */
   #callQuietly<Answer>(invoke: (simulation: SimulationApi) => Promise<Answer>): Promise<Answer> {
-    return this.#thread.line.call(invoke);
+    return this.#thread.connection.call(invoke);
   }
 
   /** Skips the call if the worker has died, since the frame already reports that error. */
@@ -319,9 +322,9 @@ function toFailureFrame(lastFrame: Frame, error: unknown): Frame {
   const { virtualNow: at, config } = lastFrame;
   return {
     ...lastFrame,
-    playing: false,
-    reachedRate: 0,
-    opening: undefined,
+    isPlaying: false,
+    actualRate: 0,
+    loadProgress: undefined,
     events: [],
     eventsOmitted: 0,
     lanes: [],
@@ -339,11 +342,11 @@ function isThreadGone(error: unknown): boolean {
 
 /** Opens a run in workers, retrying if they fail to start. Resolves once the run has reached `at`. */
 export async function openSession(options: OpenOptions = {}): Promise<PageSession> {
-  const { inputs = defaultInputs(), at = FIRST_RUN_START_TIME, plays = true, lookahead = true } = options;
+  const { inputs = defaultInputs(), at = FIRST_RUN_START_TIME, startsPlaying = true, lookahead = true } = options;
   const session = new WorkerSession(inputs, lookahead);
   for (const pause of [...WORKER_RETRY_DELAYS_MS, undefined]) {
     try {
-      if (!plays) await session.pause();
+      if (!startsPlaying) await session.pause();
       await session.open(inputs, at);
       break;
     } catch (error) {

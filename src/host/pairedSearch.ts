@@ -17,7 +17,7 @@ export async function traceSearch(
   query: Float32Array,
   k: number,
 ): Promise<SearchPath | undefined> {
-  return !run.isExact && isRunning(run, id) ? await run.look(id, "path", { queries: [query], k }) : undefined;
+  return !run.isExact && isRunning(run, id) ? await run.query(id, "path", { queries: [query], k }) : undefined;
 }
 
 /** The position of the query whose answers differ most. A replica paired with itself is compared with exact search. */
@@ -30,8 +30,8 @@ async function chooseQuery(
   if (queries.length < 2 || !replicas.every((id) => isRunning(run, id))) return 0;
   const [firstReplica, secondReplica] = replicas;
   const [left, right] = await Promise.all([
-    run.look(firstReplica, "examine", { queries, k }, run.isExact),
-    run.look(secondReplica, "examine", { queries, k }, run.isExact || firstReplica === secondReplica),
+    run.query(firstReplica, "examine", { queries, k }, run.isExact),
+    run.query(secondReplica, "examine", { queries, k }, run.isExact || firstReplica === secondReplica),
   ]);
   const differences = queries.map((_, index) =>
     countUnsharedItems(left?.answers[index] ?? [], right?.answers[index] ?? []),
@@ -51,5 +51,5 @@ export async function searchPair(
   if (values === undefined || query === undefined) throw new QueryError("Give at least one query to compare.");
   const comparison = await compareSearch(run.state, run, values, k);
   const paths = await Promise.all(replicas.map((id) => traceSearch(run, id, query, k)));
-  return { chosen: chosenIndex, query, comparison, paths: paths.filter((path) => path !== undefined) };
+  return { queryIndex: chosenIndex, query, comparison, paths: paths.filter((path) => path !== undefined) };
 }

@@ -23,7 +23,7 @@ export function connectPlanWorker(name: string, subject: string, table?: LoadedT
     localPort.close();
   };
   // No timeout, because a lesson can simulate a whole week.
-  const connection = new RpcConnection<PlanApi>(subject, localPort, end, { patience: NO_TIMEOUT });
+  const connection = new RpcConnection<PlanApi>(subject, localPort, end, { timeoutMs: NO_TIMEOUT });
   return connection;
 }
 
@@ -66,7 +66,7 @@ export const measureExercisesInWorker: MeasureExercises = async (runs, sampling)
   if (dataset === undefined) return [];
   return await withPlanWorker(
     dataset,
-    (connection) => connection.call((thread) => thread.turns(runs, sampling)),
+    (connection) => connection.call((thread) => thread.measureExercises(runs, sampling)),
     undefined,
   );
 };

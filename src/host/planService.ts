@@ -35,7 +35,7 @@ export interface PlanStart {
 
 export interface PlanApi {
   plan(inputs: RunInputs, scenes: readonly Scene[], endTime: Micros): Promise<readonly PlannedScene[]>;
-  turns(runs: readonly RunInputs[], sampling: ExerciseSampling): Promise<readonly ExerciseOutcome[]>;
+  measureExercises(runs: readonly RunInputs[], sampling: ExerciseSampling): Promise<readonly ExerciseOutcome[]>;
   judge(inputs: RunInputs, rules: PuzzleRules): Promise<PuzzleOutcome>;
   worth(config: RunConfig, size: ShardedClusterSize): Promise<ClusterCapacity>;
   trial(task: TrialTask): Promise<TrialResult>;
@@ -49,7 +49,7 @@ export function servePlanning({ service, table }: PlanStart): () => void {
     plan: async (inputs, scenes, endTime) => {
       return planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, endTime);
     },
-    turns: async (runs, sampling) =>
+    measureExercises: async (runs, sampling) =>
       runs.map((inputs) => computeExerciseOutcome(inputs, datasetByName(inputs.config.workload.dataset), sampling)),
     judge: async (inputs, rules) => evaluatePuzzle(inputs, datasetByName(inputs.config.workload.dataset), rules),
     worth: async (config, size) => measureCapacity(config, datasetByName(config.workload.dataset), size),

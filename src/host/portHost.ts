@@ -2,7 +2,7 @@
  * A `ReplicaHost` that reaches each replica through a message port, whether it runs in a worker or in the same thread.
  */
 import { expose } from "comlink";
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { nameOf, type ReplicaId } from "../base/ids.ts";
 import type { AnyReplica, ReplicaStartParams } from "../model/cluster/replicaRuntime.ts";
 import type { ClusterConfig } from "../model/protocol/config/config.ts";
@@ -23,7 +23,7 @@ interface ReplicaApi {
   start(startParams: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus>;
   load(state: AnyReplica): Promise<void>;
   run(work: ReplicaWork): Promise<WorkOutcome>;
-  look<Name extends keyof ReplicaQueries>(
+  query<Name extends keyof ReplicaQueries>(
     name: Name,
     ...args: Parameters<ReplicaQueries[Name]>
   ): Promise<ReturnType<ReplicaQueries[Name]>>;
@@ -45,10 +45,10 @@ export function serveReplica(port: MessagePort): () => void {
       table.clear();
       machine.load(internEmbeddings(table, state));
       // Search indexes over items that no replica of this thread has would only take memory.
-      dropOtherGraphs([...servedRunners].flatMap(({ searched }) => searched ?? []));
+      dropOtherGraphs([...servedRunners].flatMap(({ searchableItems }) => searchableItems ?? []));
     },
     run: async (work) => machine.run(internEmbeddings(table, work)),
-    look: async (name, ...args) => machine.look(name, ...args),
+    query: async (name, ...args) => machine.query(name, ...args),
   };
   expose(api, port);
   return () => {
@@ -76,7 +76,7 @@ export interface WorkerProvider {
 
 interface Connection {
   readonly worker: number;
-  readonly line: RpcConnection<ReplicaApi>;
+  readonly connection: RpcConnection<ReplicaApi>;
 }
 
 /** Caps the remembered failures of workers whose port has not arrived yet. */
@@ -105,7 +105,7 @@ export class PortHost implements ReplicaHost {
   }
 
   get inFlight(): number {
-    return [...this.#connections.values()].reduce((calls, { line }) => calls + line.inFlight, 0);
+    return [...this.#connections.values()].reduce((calls, { connection }) => calls + connection.inFlight, 0);
   }
 
   async start(startParams: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus> {
@@ -116,8 +116,8 @@ export class PortHost implements ReplicaHost {
 
   async load(state: AnyReplica): Promise<void> {
     const current = this.#connections.get(state.id);
-    if (current?.line.ended !== undefined) await this.stop(state.id);
-    const line = this.#connections.get(state.id)?.line ?? (await this.#openConnection(state.id));
+    if (current?.connection.endError !== undefined) await this.stop(state.id);
+    const line = this.#connections.get(state.id)?.connection ?? (await this.#openConnection(state.id));
     await line.call((api) => api.load(state));
   }
 
@@ -125,7 +125,7 @@ export class PortHost implements ReplicaHost {
     const connection = this.#connections.get(id);
     if (connection === undefined) return;
     this.#connections.delete(id);
-    connection.line.end("closed", "the replica was stopped");
+    connection.connection.end("closed", "the replica was stopped");
     await this.#provider.terminate(connection.worker);
   }
 
@@ -133,8 +133,8 @@ export class PortHost implements ReplicaHost {
     return internEmbeddings(this.#table, await this.#line(id).call((api) => api.run(work)));
   }
 
-  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
-    return internEmbeddings(this.#table, await this.#line(id).call((api) => api.look(name, ...args)));
+  async query<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
+    return internEmbeddings(this.#table, await this.#line(id).call((api) => api.query(name, ...args)));
   }
 
   /** Resets the intern table to these vectors, so that identical vectors received later share their memory. */
@@ -147,7 +147,7 @@ export class PortHost implements ReplicaHost {
   workerBroke(worker: number, reason: string): void {
     const connection = [...this.#connections.values()].find((candidate) => candidate.worker === worker);
     if (connection !== undefined) {
-      connection.line.end("broken", reason);
+      connection.connection.end("broken", reason);
       return;
     }
     if (this.#earlyFailures.size >= MAX_EARLY_FAILURES) this.#earlyFailures.clear();
@@ -155,8 +155,8 @@ export class PortHost implements ReplicaHost {
   }
 
   close(): void {
-    for (const { line, worker } of this.#connections.values()) {
-      line.end("closed", "the host was closed");
+    for (const { connection, worker } of this.#connections.values()) {
+      connection.end("closed", "the host was closed");
       // Closing the host does not wait until the workers are gone.
       this.#provider.terminate(worker).catch(() => undefined);
     }
@@ -168,17 +168,17 @@ export class PortHost implements ReplicaHost {
   }
 
   #connect(id: ReplicaId, { worker, port }: WorkerPort): RpcConnection<ReplicaApi> {
-    const line = new RpcConnection<ReplicaApi>(nameOf(id), port, () => port.close(), {
-      patience: this.#timeoutMs,
+    const connection = new RpcConnection<ReplicaApi>(nameOf(id), port, () => port.close(), {
+      timeoutMs: this.#timeoutMs,
       pageRuns: () => this.#provider.runs(),
     });
-    this.#connections.set(id, { worker, line });
+    this.#connections.set(id, { worker, connection });
     const failure = this.#earlyFailures.get(worker);
-    if (failure !== undefined) line.end("broken", failure);
-    return line;
+    if (failure !== undefined) connection.end("broken", failure);
+    return connection;
   }
 
   #line(id: ReplicaId): RpcConnection<ReplicaApi> {
-    return present(this.#connections.get(id), `a machine of ${nameOf(id)}`).line;
+    return assertDefined(this.#connections.get(id), `a machine of ${nameOf(id)}`).connection;
   }
 }

@@ -47,6 +47,6 @@ export class PreviewCache {
     if (this.#shownPreview === undefined) return undefined;
     const { frame } = this.#shownPreview;
     const omittedEvents = isKnown ? { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [] } : {};
-    return { ...frame, ...omittedEvents, playbackRate, travelled: { ...frame.travelled, branch } };
+    return { ...frame, ...omittedEvents, playbackRate, extent: { ...frame.extent, branch } };
   }
 }

@@ -57,7 +57,7 @@ async function replayInSlices(
   do {
     await yieldToOtherTasks(clock);
     end = clock.now() + SLICE_MS;
-  } while (!replay.way.advance(everyFewEvents(() => clock.now() >= end)));
+  } while (!replay.replay.advance(everyFewEvents(() => clock.now() >= end)));
   return replay;
 }
 
@@ -79,7 +79,7 @@ async function createHistoryQueries(
         : await createNavigator().chronicle(requestedSpan, position, runId, shard),
     itemHistory: async (id) => (await createNavigator().diagrams()).itemHistory(id, position),
     itemCopies: async (id) =>
-      listItemCopies(getShard(position.held ?? (await replayInSlices(request, clock)).way.run, shard).state, id),
+      listItemCopies(getShard(position.localRun ?? (await replayInSlices(request, clock)).replay.run, shard).state, id),
     writeList: (question) => lister.writeList(question, position),
     load: async () => (await createNavigator().diagrams()).load(position),
     backups: async (category) => (await createNavigator().diagrams()).backups(category, position),
@@ -102,14 +102,14 @@ export async function computePreview(
   clock: RealClock,
 ): Promise<PreviewRun> {
   const { key, inputs, at, runId, shard } = request;
-  const { way, travel } = await replayInSlices(request, clock);
-  const { run } = way;
+  const { replay, navigator } = await replayInSlices(request, clock);
+  const { run } = replay;
   const position = { ...capturePosition(run), at, shard };
-  const pausedPlayback = { playing: false, playbackRate: 1, reachedRate: 0, failure: undefined };
+  const pausedPlayback = { isPlaying: false, playbackRate: 1, actualRate: 0, failure: undefined };
   const shardFrame = buildFrame(getShard(run, shard).state, {
     ...pausedPlayback,
     runId,
-    travelled: travel.travelled(position, shard),
+    extent: navigator.extentOf(position, shard),
   });
   const frame = { ...shardFrame, virtualNow: at, preview: key };
   const shown = { inputs, shard, moment: { at, events: run.totalEvents, hash: run.hash() } };
@@ -123,7 +123,7 @@ export async function computePreview(
   }
   // A message diagram needs no searches, so release the run and the memory of its search indexes.
   const retainedRun = request.span === undefined ? run : undefined;
-  const historyQueries = await createHistoryQueries(request, { ...position, held: retainedRun }, clock);
+  const historyQueries = await createHistoryQueries(request, { ...position, localRun: retainedRun }, clock);
   if (retainedRun === undefined) return { frame, shown, answers: historyQueries };
   return {
     frame,

@@ -12,10 +12,10 @@ const FIRST_SLICE_MS = 80;
 /** Allows about 30 progress updates per second. */
 const SLICE_MS = 30;
 
-/** A replay (`way`), its run's navigator (`travel`) and the callback that installs the result (`arrive`). */
+/** A replay (`replay`), its run's navigator (`navigator`) and the callback that installs the result (`arrive`). */
 export interface ReplayJob {
-  readonly way: Replay;
-  readonly travel: RunNavigator;
+  readonly replay: Replay;
+  readonly navigator: RunNavigator;
   readonly arrive: () => Promise<unknown>;
 }
 
@@ -37,18 +37,18 @@ export class ReplayRunner {
 
   /** Progress of the run that is being computed; undefined while there is none. */
   get progress(): RunLoadProgress | undefined {
-    const replay = this.#inProgress?.way;
-    return replay === undefined ? undefined : { reached: replay.run.at, end: replay.end };
+    const replay = this.#inProgress?.replay;
+    return replay === undefined ? undefined : { reachedAt: replay.run.at, end: replay.end };
   }
 
   /** Progress of the search indexes that this run waits for; undefined while it waits for none. */
   get indexing(): IndexProgress | undefined {
-    return this.#inProgress?.way.indexing;
+    return this.#inProgress?.replay.indexProgress;
   }
 
   /** Runs the job that `plan` returns. Resolves to false if it is cancelled or superseded. */
-  async go(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
-    const job = await this.#queue.take(async () => {
+  async run(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
+    const job = await this.#queue.enqueue(async () => {
       const newJob = await plan();
       // The session may have closed during planning.
       if (newJob === undefined || this.#isClosed) return undefined;
@@ -65,7 +65,7 @@ export class ReplayRunner {
     if (job === undefined) return false;
     try {
       if (!(await this.#finish(job))) return false;
-      return await this.#queue.take(async () => {
+      return await this.#queue.enqueue(async () => {
         // Another job may have started and finished while this one was queued.
         if (this.#lastJob !== job) return false;
         await job.arrive();
@@ -100,12 +100,12 @@ export class ReplayRunner {
     this.cancel();
   }
 
-  #slice({ way, travel }: ReplayJob, budget: number): boolean {
+  #slice({ replay, navigator }: ReplayJob, budget: number): boolean {
     const deadline = this.#clock.now() + budget;
     const shouldStop = () => {
-      travel.look(way);
+      navigator.checkpointIfDue(replay);
       return this.#clock.now() >= deadline;
     };
-    return way.advance(everyFewEvents(shouldStop));
+    return replay.advance(everyFewEvents(shouldStop));
   }
 }

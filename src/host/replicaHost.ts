@@ -46,8 +46,8 @@ export interface ReplicaHost {
   stop(id: ReplicaId): Promise<void>;
   /** Processes the events of one window of virtual time on a running replica. */
   run(id: ReplicaId, work: ReplicaWork): Promise<WorkOutcome>;
-  /** Queries a running replica, for example `look(id, "answer", query, 5, false)`. */
-  look<Name extends keyof ReplicaQueries>(
+  /** Queries a running replica, for example `query(id, "answer", query, 5, false)`. */
+  query<Name extends keyof ReplicaQueries>(
     id: ReplicaId,
     name: Name,
     ...args: Parameters<ReplicaQueries[Name]>

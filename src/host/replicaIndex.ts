@@ -16,11 +16,11 @@ import type { RealClock } from "./realClock.ts";
 
 const INSERTIONS_PER_CLOCK_CHECK = 16;
 
-/** A request to build the current index or, if `ahead` is set, the one that an upcoming command will enable. */
+/** A request to build the current index or, if `upcomingIndex` is set, the one that an upcoming command will enable. */
 export interface IndexBuildRequest {
   /** Wall-clock budget in milliseconds. */
   readonly budget: number;
-  readonly ahead: SearchIndexConfig | undefined;
+  readonly upcomingIndex: SearchIndexConfig | undefined;
 }
 
 /** One replica's search results and their recall. */
@@ -39,10 +39,14 @@ export interface IndexQueries {
 }
 
 /** Builds the index of a replica for `budget` milliseconds of real time, and returns its progress. */
-export function buildIndex(state: AnyReplica, { budget, ahead }: IndexBuildRequest, clock: RealClock): IndexProgress {
+export function buildIndex(
+  state: AnyReplica,
+  { budget, upcomingIndex }: IndexBuildRequest,
+  clock: RealClock,
+): IndexProgress {
   const deadline = clock.now() + budget;
   for (;;) {
-    const progress = advanceIndex(state, INSERTIONS_PER_CLOCK_CHECK, ahead);
+    const progress = advanceIndex(state, INSERTIONS_PER_CLOCK_CHECK, upcomingIndex);
     if (progress.done === progress.total || clock.now() >= deadline) return progress;
   }
 }

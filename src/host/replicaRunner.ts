@@ -1,5 +1,5 @@
 /** Holds one replica's state in its thread and executes the host's requests on it. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { needsIndex } from "../model/cluster/indexBuilding.ts";
 import {
   type AnyReplica,
@@ -64,7 +64,7 @@ export class ReplicaRunner {
     return needsIndex(state) ? { ...outcome, needsIndex: true } : outcome;
   }
 
-  look<Name extends keyof ReplicaQueries>(
+  query<Name extends keyof ReplicaQueries>(
     name: Name,
     ...args: Parameters<ReplicaQueries[Name]>
   ): ReturnType<ReplicaQueries[Name]> {
@@ -72,11 +72,11 @@ export class ReplicaRunner {
   }
 
   /** The items of the replica, which its search index covers; undefined before it was started. */
-  get searched(): SearchableItems | undefined {
+  get searchableItems(): SearchableItems | undefined {
     return this.#state && searchedStoreOf(this.#state);
   }
 
   #requireRunning(): AnyReplica {
-    return present(this.#state, "the state of a replica that was started");
+    return assertDefined(this.#state, "the state of a replica that was started");
   }
 }

@@ -4,7 +4,7 @@ import { modelInUse } from "../model/client/workload.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import { type GroundTruth, isNewerThanTruth, itemIn, itemsIn } from "../model/observers/groundTruth.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
-import { trySearchableMirrorOf } from "../model/observers/replication/replicaMirror.ts";
+import { findSearchableMirror } from "../model/observers/replication/replicaMirror.ts";
 import { compareVersions, type Embedding, type Item } from "../model/protocol/item.ts";
 import type {
   RankedVector,
@@ -63,7 +63,7 @@ function embedQuery(state: ClusterState, { query, item, score }: ResultQuestion)
 }
 
 function judgeVector(truth: GroundTruth, item: Item, model: EmbeddingModel): VectorStatus {
-  const latestItem = truth.truth.get(item.id)?.item;
+  const latestItem = truth.latestById.get(item.id)?.item;
   if (latestItem !== undefined && modelOf(item.embedding) !== model) return "otherModel";
   if (latestItem !== undefined && isSameVector(item.embedding, itemIn(latestItem, model).embedding)) return "current";
   if (isNewerThanTruth(truth, item)) return "unacknowledged";
@@ -83,8 +83,8 @@ function findContrast(otherItems: readonly Item[], scoreOf: Scorer, ceiling: num
 }
 
 function knowsItem(state: ClusterState, id: string): boolean {
-  const { truth } = monitorOf(state).truth;
-  return truth.has(id) || state.members.some((member) => trySearchableMirrorOf(member)?.items.has(id));
+  const { latestById } = monitorOf(state).truth;
+  return latestById.has(id) || state.members.some((member) => findSearchableMirror(member)?.items.has(id));
 }
 
 export function findResultVectors(run: AnyHostedRun, question: ResultQuestion): ResultVectors {
@@ -109,8 +109,8 @@ export function findResultVectors(run: AnyHostedRun, question: ResultQuestion): 
   const resultVector = judge(question.item);
   const latestRank = rankAmong(acknowledged);
   const copies = state.members.flatMap((member) => {
-    const mirror = trySearchableMirrorOf(member);
-    return mirror === undefined ? [] : { replicaId: member.id, held: rankAmong([...mirror.items.values()]) };
+    const mirror = findSearchableMirror(member);
+    return mirror === undefined ? [] : { replicaId: member.id, vector: rankAmong([...mirror.items.values()]) };
   });
   const otherItems = acknowledged.filter((item) => item.id !== id);
   const contrast = findContrast(otherItems, scoreOf, Math.max(resultVector.score, latestRank?.score ?? -1));
@@ -118,7 +118,7 @@ export function findResultVectors(run: AnyHostedRun, question: ResultQuestion): 
   return {
     query: query.values,
     shard,
-    asked: resultVector,
+    queryVector: resultVector,
     latest: latestRank,
     copies,
     contrast: contrast && judge(contrast),

@@ -44,7 +44,7 @@ interface Call {
 
 export interface RpcOptions {
   /** The timeout in wall-clock milliseconds, or {@link NO_TIMEOUT}. */
-  readonly patience?: number;
+  readonly timeoutMs?: number;
   /**
    * Resolves once the main thread responds. While a modal dialog or breakpoint blocks it, the browser may not start
    * workers or deliver messages, so a timeout proves nothing.
@@ -69,13 +69,13 @@ export class RpcConnection<Api> {
     name: string,
     endpoint: Endpoint,
     onClose: () => void,
-    { patience = RPC_TIMEOUT_MS, pageRuns = () => Promise.resolve() }: RpcOptions = {},
+    { timeoutMs = RPC_TIMEOUT_MS, pageRuns = () => Promise.resolve() }: RpcOptions = {},
   ) {
     this.#name = name;
     const remote = wrap<unknown>(endpoint);
     // Comlink's type Remote<Api> describes the same methods, but does not fit under exact optional properties.
     this.#api = remote as Api;
-    this.#timeoutMs = patience;
+    this.#timeoutMs = timeoutMs;
     this.#pageRuns = pageRuns;
     const onUnreadable = () => this.end("broken", "a message could not be read");
     endpoint.addEventListener("messageerror", onUnreadable);
@@ -93,7 +93,7 @@ export class RpcConnection<Api> {
   }
 
   /** Why the connection ended, or undefined while it is open. */
-  get ended(): RpcError | undefined {
+  get endError(): RpcError | undefined {
     return this.#endError;
   }
 

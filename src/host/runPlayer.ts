@@ -6,7 +6,7 @@
 import { errorMessage } from "../base/formatText.ts";
 import type { ReplicaId } from "../base/ids.ts";
 import type { SerialQueue } from "../base/serialQueue.ts";
-import { earlier, type Micros, NEVER, ZERO } from "../base/units.ts";
+import { type Micros, minTime, NEVER, ZERO } from "../base/units.ts";
 import { traceLines } from "../model/cluster/applyEffects.ts";
 import type { Failure, Frame } from "../model/protocol/frame.ts";
 import { ReplicaError } from "./hostedRun.ts";
@@ -28,7 +28,7 @@ const IDLE_WORK_DELAY_MS = 16;
 
 export interface OpenRun {
   readonly run: AnyHostedRun;
-  readonly travel: RunNavigator;
+  readonly navigator: RunNavigator;
 }
 
 interface PlayerOwner {
@@ -60,7 +60,7 @@ export class RunPlayer {
     this.#owner = owner;
   }
 
-  get opened(): OpenRun | undefined {
+  get openRun(): OpenRun | undefined {
     return this.#openRun;
   }
 
@@ -123,10 +123,10 @@ export class RunPlayer {
   }
 
   /** The state of playback, as a frame reports it. */
-  status(): Pick<Frame, "playing" | "playbackRate" | "reachedRate" | "failure"> {
+  status(): Pick<Frame, "isPlaying" | "playbackRate" | "actualRate" | "failure"> {
     const isPlaying = this.#isMoving();
-    const reachedRate = isPlaying ? this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO) : 0;
-    return { playing: isPlaying, playbackRate: this.#pacer.rate, reachedRate, failure: this.#failure };
+    const actualRate = isPlaying ? this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO) : 0;
+    return { isPlaying, playbackRate: this.#pacer.rate, actualRate, failure: this.#failure };
   }
 
   /** Calls `work`. An exception stops the run and is reported in the next frame. */
@@ -163,8 +163,8 @@ export class RunPlayer {
   async #catchUp(run: AnyHostedRun, budget: number, shouldYield: boolean): Promise<void> {
     if (!this.#isMoving()) return;
     const began = this.#clock.now();
-    const target = earlier(this.#pacer.targetAt(began, run.at), this.limit);
-    const shouldStop = () => (shouldYield && this.#queue.contended) || this.#clock.now() - began >= budget;
+    const target = minTime(this.#pacer.targetAt(began, run.at), this.limit);
+    const shouldStop = () => (shouldYield && this.#queue.isContended) || this.#clock.now() - began >= budget;
     const hasArrived = await this.guard(run, async () => {
       const isThere = await run.advance(target, shouldStop);
       if (!isThere) await run.settle();
@@ -172,7 +172,7 @@ export class RunPlayer {
     });
     this.#pacer.note(this.#clock.now(), run.at);
     if (run.at >= this.limit) this.pause();
-    if (hasArrived === true && !this.#queue.contended) this.#openRun?.travel.catchUp(run.at, CHECKPOINT_BUDGET_MS);
+    if (hasArrived === true && !this.#queue.isContended) this.#openRun?.navigator.catchUp(run.at, CHECKPOINT_BUDGET_MS);
     this.#scheduleTick(hasArrived === true ? TICK_MS : 0);
   }
 
@@ -184,7 +184,7 @@ export class RunPlayer {
 
   async #tick(): Promise<void> {
     this.#isTickQueued = true;
-    await this.#queue.take(async () => {
+    await this.#queue.enqueue(async () => {
       this.#isTickQueued = false;
       if (!this.#isClosed && this.#openRun !== undefined) await this.#catchUp(this.#openRun.run, SLICE_MS, true);
     });
@@ -195,13 +195,13 @@ export class RunPlayer {
     if (this.#isIdleWorkScheduled || this.#isClosed) return;
     this.#isIdleWorkScheduled = true;
     this.#clock.after(IDLE_WORK_DELAY_MS, () => {
-      void this.#queue.take(async () => {
+      void this.#queue.enqueue(async () => {
         this.#isIdleWorkScheduled = false;
         if (this.#isClosed || this.#openRun === undefined || this.#isMoving() || this.#failure !== undefined) return;
-        const { run, travel } = this.#openRun;
+        const { run, navigator } = this.#openRun;
         const end = this.#clock.now() + SLICE_MS;
         const isBuilt = await this.guard(run, () => run.buildIndexes(() => this.#clock.now() >= end));
-        if (isBuilt !== true || !travel.catchUp(travel.travelled(run, run.shard).end, SLICE_MS))
+        if (isBuilt !== true || !navigator.catchUp(navigator.extentOf(run, run.shard).end, SLICE_MS))
           this.#scheduleIdleWork();
       });
     });

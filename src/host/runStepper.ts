@@ -124,17 +124,17 @@ export class RunStepper {
 
   annotate(frame: Frame, capture: () => ShownMoment, followedId: string | undefined): Frame {
     if (followedId === undefined || frame.failure !== undefined) this.#follower = undefined;
-    if (frame.failure !== undefined || (frame.playing && followedId === undefined)) return frame;
+    if (frame.failure !== undefined || (frame.isPlaying && followedId === undefined)) return frame;
     const shownMoment = capture();
     const endedScope = this.#findEndedScope(shownMoment);
     const step = isSameMoment(this.#lastStep, shownMoment) ? this.#lastStep?.step : undefined;
     const isAtEnd = endedScope !== undefined && "shard" in endedScope;
-    const stepped: StepOutcome | undefined = !frame.playing && (step || isAtEnd) ? { step, isAtEnd } : undefined;
-    if (followedId === undefined) return { ...frame, stepped };
+    const stepOutcome: StepOutcome | undefined = !frame.isPlaying && (step || isAtEnd) ? { step, isAtEnd } : undefined;
+    if (followedId === undefined) return { ...frame, stepOutcome };
     const item = this.#getFollower(followedId, shownMoment.inputs).describe(shownMoment, FOLLOW_BUDGET_MS);
-    const followed: Frame["followed"] =
+    const followedItem: Frame["followedItem"] =
       item && deepEqual(endedScope, { item: followedId }) ? { ...item, isAtEnd: true } : item;
-    return { ...frame, stepped, followed, isTracing: followed === undefined };
+    return { ...frame, stepOutcome, followedItem, isTracing: followedItem === undefined };
   }
 
   #findEndedScope(shownMoment: ShownMoment): StepScope | undefined {

@@ -6,13 +6,13 @@ import { remainingReplicas } from "../model/cluster/membership.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import type { Member } from "../model/cluster/world.ts";
 import {
+  findTrueNearestItems,
   type GroundTruth,
   isNewerThanTruth,
   listAcknowledgedItems,
-  nearestOfTruth,
 } from "../model/observers/groundTruth.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
-import { trySearchableMirrorOf } from "../model/observers/replication/replicaMirror.ts";
+import { findSearchableMirror } from "../model/observers/replication/replicaMirror.ts";
 import { leadingMember, measureLagAndQueue } from "../model/observers/replication/replicationLag.ts";
 import { listUnsearchableIds } from "../model/observers/search/unsearchableItems.ts";
 import { createLossLookup } from "../model/observers/writes/lostWrites.ts";
@@ -36,12 +36,12 @@ export function listGroundTruthItems(state: ClusterState): readonly Item[] {
   return [...listAcknowledgedItems(monitorOf(state).truth)].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-export type SearchableRun = Pick<HostedRun, "look" | "isExact">;
+export type SearchableRun = Pick<HostedRun, "query" | "isExact">;
 
 function searchGroundTruth(state: ClusterState, query: Float32Array, k: number): readonly JudgedNeighbour[] {
   const model = modelInUse(state.workload, state.config.workload.clients);
   const queryEmbedding = model === 1 ? createEmbedding(query) : { ...createEmbedding(query), model };
-  return nearestOfTruth(monitorOf(state).truth, queryEmbedding, k).map(toNeighbour);
+  return findTrueNearestItems(monitorOf(state).truth, queryEmbedding, k).map(toNeighbour);
 }
 
 /**
@@ -55,7 +55,7 @@ function classifyMissingItems(
 ): Pick<ReplicaAnswer, "unanswered" | "unconfirmed" | "older"> {
   const answeredIds = new Set(neighbours.map(({ id }) => id));
   const absent = truth.filter(({ id }) => !answeredIds.has(id));
-  const mirror = absent.length === 0 ? undefined : trySearchableMirrorOf(member);
+  const mirror = absent.length === 0 ? undefined : findSearchableMirror(member);
   if (mirror === undefined) return {};
   const presenceOf = (item: Neighbour) => versionPresenceNow(acknowledged, mirror, member.disk, item);
   const isUnconfirmed = (neighbour: Neighbour) => isNewerThanTruth(acknowledged, neighbour);
@@ -63,7 +63,7 @@ function classifyMissingItems(
   const older = absent
     .filter((item) => presenceOf(item) === "lacking" && mirror.items.has(item.id))
     .map(({ id }) => id);
-  const unconfirmed = displacedByNewerWrites({ best: truth, k, neighbours, isUnconfirmed, held: presenceOf }).map(
+  const unconfirmed = displacedByNewerWrites({ trueNearest: truth, k, neighbours, isUnconfirmed, presenceOf }).map(
     ({ id }) => id,
   );
   return {
@@ -86,7 +86,7 @@ function findSupersededItems(
   { neighbours }: ReplicaSearchResult,
 ): Pick<ReplicaAnswer, "replaced"> {
   const replacedItems = neighbours.filter((neighbour) => {
-    const itemTruth = acknowledged.truth.get(neighbour.id);
+    const itemTruth = acknowledged.latestById.get(neighbour.id);
     const isLater = itemTruth !== undefined && compareVersions(neighbour.version, itemTruth.version) > 0;
     return isLater && !isNewerThanTruth(acknowledged, neighbour);
   });
@@ -104,12 +104,12 @@ function findUnsearchableItems(
 }
 
 /** Number of log entries that a replica is behind, as the page shows it beside the replica. */
-function countEntriesBehind(state: ClusterState, member: Member): Pick<ReplicaAnswer, "behind"> {
-  const { peers, lastLeader } = monitorOf(state);
+function countEntriesBehind(state: ClusterState, member: Member): Pick<ReplicaAnswer, "lag"> {
+  const { divergence, lastLeader } = monitorOf(state);
   const leader = leadingMember(state, lastLeader);
-  const { entries, queued } = measureLagAndQueue(peers, leader, member, state);
-  const behind: ReplicaLag = { entries, queued: Math.min(entries, queued) };
-  return entries === 0 ? {} : { behind };
+  const { entries, queued } = measureLagAndQueue(divergence, leader, member, state);
+  const lag: ReplicaLag = { entries, queued: Math.min(entries, queued) };
+  return entries === 0 ? {} : { lag };
 }
 
 async function searchReplica(
@@ -121,7 +121,7 @@ async function searchReplica(
   const { id: replicaId, alive } = member;
   const lag = countEntriesBehind(state, member);
   if (!alive) return { replicaId, alive, neighbours: [], vectorCount: 0, ...lag };
-  const answer = await searchableRun.look(replicaId, "answer", context.query, context.k, searchableRun.isExact);
+  const answer = await searchableRun.query(replicaId, "answer", context.query, context.k, searchableRun.isExact);
   return {
     replicaId,
     alive,
@@ -156,21 +156,21 @@ export async function compareSearch(
   k: number,
 ): Promise<SearchComparison> {
   const query = normaliseQuery(state, values, k);
-  const truth = searchGroundTruth(state, query, k);
+  const trueNearest = searchGroundTruth(state, query, k);
   const { truth: acknowledged } = monitorOf(state);
-  const context = { acknowledged, query, k, truth };
+  const context = { acknowledged, query, k, truth: trueNearest };
   const answers = await Promise.all(
     remainingReplicas(state).map((member) => searchReplica(state, searchableRun, member, context)),
   );
-  const ids = new Set([truth, ...answers.map((answer) => answer.neighbours)].flat().map(({ id }) => id));
+  const ids = new Set([trueNearest, ...answers.map((answer) => answer.neighbours)].flat().map(({ id }) => id));
   const lossOf = createLossLookup(state, acknowledged);
   const itemStates = [...ids].flatMap((id) => {
-    const itemTruth = acknowledged.truth.get(id);
+    const itemTruth = acknowledged.latestById.get(id);
     if (itemTruth === undefined) return [];
     const { version, item, write } = itemTruth;
     const loss = lossOf(write);
-    const itemState = { id, version, deleted: item === undefined, lost: loss === "lost", atRisk: loss === "atRisk" };
+    const itemState = { id, version, deleted: item === undefined, isLost: loss === "lost", atRisk: loss === "atRisk" };
     return [item === undefined ? itemState : { ...itemState, payload: item.payload }];
   });
-  return { at: state.now, k, truth, answers, standing: itemStates };
+  return { at: state.now, k, trueNearest, answers, latestItems: itemStates };
 }

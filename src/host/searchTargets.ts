@@ -1,6 +1,6 @@
 /** Predicts where a client would send a search, by running the router and the client on copies of their state. */
 import { type ClientId, clientSlotOf, type ReplicaId } from "../base/ids.ts";
-import { later, type Micros } from "../base/units.ts";
+import { type Micros, maxTime } from "../base/units.ts";
 import { stepClient } from "../model/client/client.ts";
 import { type ClientState, nextClientTimerAt } from "../model/client/state.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
@@ -12,10 +12,10 @@ import type { ShardedWorld } from "../model/shards/state.ts";
 const MAX_TIMERS = 32;
 
 function listAttempts(client: ClientState, question: ReadQuery, now: Micros, config: RunConfig): readonly ReplicaId[] {
-  const clientCopy: ClientState = structuredClone({ ...client, open: [], unknown: [], pendingRetries: [] });
-  const effects = [...stepClient(clientCopy, { kind: "ask", ask: { kind: "read", question } }, now, config)];
-  for (let timers = 0; timers < MAX_TIMERS && clientCopy.open.length > 0; timers += 1)
-    effects.push(...stepClient(clientCopy, { kind: "timer" }, later(now, nextClientTimerAt(clientCopy)), config));
+  const clientCopy: ClientState = structuredClone({ ...client, openOperations: [], unknown: [], pendingRetries: [] });
+  const effects = [...stepClient(clientCopy, { kind: "ask", request: { kind: "read", question } }, now, config)];
+  for (let timers = 0; timers < MAX_TIMERS && clientCopy.openOperations.length > 0; timers += 1)
+    effects.push(...stepClient(clientCopy, { kind: "timer" }, maxTime(now, nextClientTimerAt(clientCopy)), config));
   return effects.flatMap((effect) => (effect.kind === "send" ? effect.to : []));
 }
 

@@ -7,7 +7,7 @@
 import type { ReplicaId } from "../base/ids.ts";
 import { lazyModule } from "../base/lazyModules.ts";
 import { SerialQueue } from "../base/serialQueue.ts";
-import { after, earlier, type Micros, micros, NEVER, seconds } from "../base/units.ts";
+import { addTime, type Micros, micros, minTime, NEVER, seconds } from "../base/units.ts";
 import { freeOtherIndexes } from "../model/cluster/indexBuilding.ts";
 import { capturePosition } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
@@ -71,7 +71,7 @@ interface SessionOptions {
   /** Tests set this to false to process one event at a time. The history is the same. */
   readonly lookahead?: boolean;
   /** The highest run id of earlier sessions of the page; new ids are higher. */
-  readonly runsBefore?: number;
+  readonly lastRunId?: number;
 }
 
 export class HostedSession implements ControllableSession {
@@ -93,17 +93,17 @@ export class HostedSession implements ControllableSession {
   #stepper: RunStepper | undefined;
   #queries: RunQueryHandlers | undefined;
   readonly inputs: ClusterSession["inputs"] = () =>
-    this.#queue.take(async () => this.#player.requireRun().run.inputs());
+    this.#queue.enqueue(async () => this.#player.requireRun().run.inputs());
   readonly #previews = new PreviewCache();
-  readonly ask: QueryRun = (question, ...args) =>
+  readonly query: QueryRun = (question, ...args) =>
     this.#previews.answers[question]?.(...args) ??
     // Once the code is there, a query must join the queue at once, ahead of any later command.
     this.#getQueries()?.[question](...args) ??
-    loadQueryCode().then(() => this.ask(question, ...args));
+    loadQueryCode().then(() => this.query(question, ...args));
 
   constructor(parts: SessionOptions) {
-    const { host, hostShard, datasetByName, clock = systemClock, lookahead = true, runsBefore = 0 } = parts;
-    this.#runId = runsBefore;
+    const { host, hostShard, datasetByName, clock = systemClock, lookahead = true, lastRunId = 0 } = parts;
+    this.#runId = lastRunId;
     this.#shardHosts = new ShardHosts(hostShard);
     this.#host = host;
     this.#datasetByName = datasetByName;
@@ -141,24 +141,27 @@ export class HostedSession implements ControllableSession {
       if (shards !== undefined) await shardedModule.load();
       await this.#loadDataset?.(workload.dataset);
       const dataset = this.#datasetByName(workload.dataset, workload.embedding);
-      const from = this.#player.failure === undefined ? this.#player.opened?.travel : undefined;
-      if (this.#player.opened !== undefined || typeof to !== "number" || to > MAX_TIME_WITHOUT_CHECKPOINTS)
+      const from = this.#player.failure === undefined ? this.#player.openRun?.navigator : undefined;
+      if (this.#player.openRun !== undefined || typeof to !== "number" || to > MAX_TIME_WITHOUT_CHECKPOINTS)
         await loadCheckpointCode();
-      const { way, travel: navigator } = planReplay(inputs, dataset, to, this.#clock, from);
-      return { way, travel: navigator, arrive: () => this.#takeOver(inputs, way, navigator) };
+      const { replay, navigator } = planReplay(inputs, dataset, to, this.#clock, from);
+      return { replay, navigator, arrive: () => this.#takeOver(inputs, replay, navigator) };
     });
   }
 
   async seek(to: SeekDestination): Promise<boolean> {
-    return (await this.#seek((navigator, run) => navigator.way(this.#clampToLimit(to), run.held))) !== "given up";
+    return (
+      (await this.#seek((navigator, run) => navigator.createReplay(this.#clampToLimit(to), run.localRun))) !==
+      "given up"
+    );
   }
 
   seekNext(target: SeekableEvent, endTime: Micros): Promise<SeekResult> {
     return this.#seek((navigator, run) =>
-      navigator.way({
+      navigator.createReplay({
         next: target,
         after: capturePosition(run).clusters,
-        until: earlier(endTime, this.#player.limit),
+        until: minTime(endTime, this.#player.limit),
       }),
     );
   }
@@ -169,7 +172,7 @@ export class HostedSession implements ControllableSession {
     this.#seeks += 1;
     const seek = this.#seeks;
     await this.#startReplay(async () => {
-      const { run, travel: navigator } = this.#player.requireRun();
+      const { run, navigator } = this.#player.requireRun();
       if (seek !== this.#seeks) return undefined;
       this.#player.pause();
       await loadCheckpointCode();
@@ -181,7 +184,7 @@ export class HostedSession implements ControllableSession {
         this.#openReplayedRun(inputs, replay, navigator);
         onShown?.();
       };
-      return { way: replay, travel: navigator, arrive };
+      return { replay, navigator, arrive };
     });
     return result;
   }
@@ -195,19 +198,19 @@ export class HostedSession implements ControllableSession {
     this.#endPreview();
     const seeks = this.#seeks;
     const [stepper] = await Promise.all([this.#loadStepper(), this.pause()]);
-    const start = await this.#queue.take(async () => ({
+    const start = await this.#queue.enqueue(async () => ({
       shown: this.#captureMoment(),
       position: capturePosition(this.#player.requireRun().run),
     }));
-    const { timeline } = await this.#player.requireRun().travel.loadCheckpointer();
+    const { timeline } = await this.#player.requireRun().navigator.loadCheckpointer();
     const plan = await stepper.plan({ ...start, direction, scope, timeline, limit: this.#player.limit });
-    const moment = await this.#queue.take(async () => this.#captureMoment());
-    const isOvertaken = seeks !== this.#seeks || this.#player.status().playing;
+    const moment = await this.#queue.enqueue(async () => this.#captureMoment());
+    const isOvertaken = seeks !== this.#seeks || this.#player.status().isPlaying;
     if (isOvertaken || moment.inputs !== start.shown.inputs || moment.moment.hash !== start.shown.moment.hash)
       return "given up";
     if (plan === undefined) return "nothing";
     return await this.#seek(
-      (navigator, run) => navigator.way(plan.to, run.held),
+      (navigator, run) => navigator.createReplay(plan.to, run.localRun),
       () => stepper.arrive(plan, this.#captureMoment()),
     );
   }
@@ -233,16 +236,16 @@ export class HostedSession implements ControllableSession {
   #startReplay(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
     this.#prebuilder.cancel();
     this.#endPreview();
-    return this.#replayRunner.go(plan);
+    return this.#replayRunner.run(plan);
   }
 
   async preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
     const { workload } = inputs.config;
-    const request = { key, inputs, at, span, runId: this.#runId, shard: this.#player.opened?.run.shard ?? 0 };
+    const request = { key, inputs, at, span, runId: this.#runId, shard: this.#player.openRun?.run.shard ?? 0 };
     await this.#loadDataset?.(workload.dataset);
     const dataset = this.#datasetByName(workload.dataset, workload.embedding);
     const preview = await (await previews.load()).computePreview({ ...request, dataset }, this.#host, this.#clock);
-    if (request.runId === this.#runId && request.shard === (this.#player.opened?.run.shard ?? 0))
+    if (request.runId === this.#runId && request.shard === (this.#player.openRun?.run.shard ?? 0))
       this.#previews.keep(key, preview);
   }
 
@@ -282,36 +285,36 @@ export class HostedSession implements ControllableSession {
       shardedModule.loaded?.hostShardedRun(this.#shardHosts, this.#scheduling, inputs, replay.run) ??
       new HostedRun(this.#host, this.#scheduling, inputs, replay.run);
     run.showShard?.(this.#selectedShard);
-    navigator.arrived(run);
-    this.#player.load({ run, travel: navigator });
+    navigator.recordArrival(run);
+    this.#player.load({ run, navigator });
     return run;
   }
 
   async pull(followedId?: string): Promise<Frame> {
     if (followedId !== undefined && this.#stepper === undefined) await this.#loadStepper();
-    return await this.#queue.take(async () => {
-      const { run, travel: navigator } = this.#player.requireRun();
-      const preview = this.#previews.pull(navigator.travelled(run, run.shard).branch, this.#player.rate);
+    return await this.#queue.enqueue(async () => {
+      const { run, navigator } = this.#player.requireRun();
+      const preview = this.#previews.pull(navigator.extentOf(run, run.shard).branch, this.#player.rate);
       if (preview !== undefined) return this.#annotate(preview, followedId);
       await this.#player.advanceForFrame();
-      navigator.pulled(run);
+      navigator.recordPull(run);
       const frame = buildFrame(run.state, {
-        travelled: { ...navigator.travelled(run, run.shard), scriptEnd: run.scriptEnd },
-        opening: this.#replayRunner.progress,
-        indexing: this.#prebuilder.indexing(this.#replayRunner.indexing, run.indexing),
+        extent: { ...navigator.extentOf(run, run.shard), scriptEnd: run.scriptEnd },
+        loadProgress: this.#replayRunner.progress,
+        indexProgress: this.#prebuilder.indexing(this.#replayRunner.indexing, run.indexing),
         runId: this.#runId,
         ...this.#player.status(),
       });
-      return this.#annotate({ ...frame, ...run.storeParts?.(frame.playbackRate) }, followedId);
+      return this.#annotate({ ...frame, ...run.clusterFields?.(frame.playbackRate) }, followedId);
     });
   }
 
   showShard(shard: number): Promise<void> {
     this.#endPreview();
-    return this.#queue.take(async () => {
+    return this.#queue.enqueue(async () => {
       if (shard !== this.#selectedShard) this.#previews.clear();
       this.#selectedShard = shard;
-      this.#player.opened?.run.showShard?.(shard);
+      this.#player.openRun?.run.showShard?.(shard);
     });
   }
 
@@ -322,61 +325,61 @@ export class HostedSession implements ControllableSession {
   /** Like {@link command}, but also returns the command as recorded in the run's inputs. */
   record(command: UserCommand, shard?: number): Promise<RecordedOutcome> {
     const applyQueued = async () => {
-      const { run, travel: navigator } = this.#player.requireRun();
+      const { run, navigator } = this.#player.requireRun();
       if (this.#replayRunner.progress !== undefined)
         return rejectCommand("Another run is being computed. Wait, or cancel it.");
       const execute = async () => {
-        const outcome = await run.command(command, () => navigator.commanded(run), shard);
-        if (!outcome.taken) return outcome;
+        const outcome = await run.command(command, () => navigator.recordCommand(run), shard);
+        if (!outcome.isAccepted) return outcome;
         const { at } = outcome.recorded;
         navigator.follow(run.inputs().inputs, at);
         // Replicas learn of an index in events of this instant. Until then, the recall table and previews would ignore it.
-        if (command.kind === "setSearchIndex" && this.#player.isPausedFreely) await run.advance(after(at, micros(1)));
+        if (command.kind === "setSearchIndex" && this.#player.isPausedFreely) await run.advance(addTime(at, micros(1)));
         return outcome;
       };
       const outcome = this.#player.failure === undefined ? await this.#player.guard(run, execute) : undefined;
       return outcome ?? rejectCommand("The run has stopped. Restart it to continue.");
     };
     this.#endPreview();
-    return this.#prebuilder.before(command, () => this.#queue.take(applyQueued));
+    return this.#prebuilder.buildBefore(command, () => this.#queue.enqueue(applyQueued));
   }
 
-  hold(at: Micros | undefined): Promise<void> {
-    return this.#queue.take(async () => {
+  holdAt(at: Micros | undefined): Promise<void> {
+    return this.#queue.enqueue(async () => {
       this.#player.limit = at ?? NEVER;
     });
   }
 
-  /** Clamps `to` to the time set by {@link hold}. */
+  /** Clamps `to` to the time set by {@link holdAt}. */
   #clampToLimit(to: SeekDestination): SeekDestination {
-    if (typeof to === "number") return earlier(to, this.#player.limit);
+    if (typeof to === "number") return minTime(to, this.#player.limit);
     return "at" in to && to.at >= this.#player.limit ? this.#player.limit : to;
   }
 
   play(): Promise<void> {
     this.#endPreview();
-    return this.#queue.take(async () => this.#player.play());
+    return this.#queue.enqueue(async () => this.#player.play());
   }
 
   pause(): Promise<void> {
-    return this.#queue.take(async () => this.#player.pause());
+    return this.#queue.enqueue(async () => this.#player.pause());
   }
 
   setPlaybackRate(rate: number): Promise<void> {
-    return this.#queue.take(async () => this.#player.setRate(rate));
+    return this.#queue.enqueue(async () => this.#player.setRate(rate));
   }
 
   async step(): Promise<void> {
-    const { held, dueAt = NEVER } = this.#player.opened?.run ?? {};
-    if (held !== undefined && dueAt >= this.#player.limit) await this.seek(this.#player.limit);
-    else if (held !== undefined) await this.seek({ totalEvents: totalEvents(held.totalEvents + 1) });
+    const { localRun, dueAt = NEVER } = this.#player.openRun?.run ?? {};
+    if (localRun !== undefined && dueAt >= this.#player.limit) await this.seek(this.#player.limit);
+    else if (localRun !== undefined) await this.seek({ totalEvents: totalEvents(localRun.totalEvents + 1) });
     else await this.#whilePaused((run) => run.step(this.#player.limit));
   }
 
   /** Pauses the run and calls `work` with it. */
   #whilePaused(work: (run: AnyHostedRun) => Promise<unknown>): Promise<void> {
     this.#endPreview();
-    return this.#queue.take(async () => {
+    return this.#queue.enqueue(async () => {
       const { run } = this.#player.requireRun();
       this.#player.pause();
       if (this.#player.failure === undefined) await this.#player.guard(run, () => work(run));
@@ -396,7 +399,7 @@ export class HostedSession implements ControllableSession {
 
   /** A replica that threw may be damaged, so the next run gets a new one. */
   async #discardReplicas(run: AnyHostedRun, replicaId: ReplicaId | undefined): Promise<void> {
-    if (run.storeParts !== undefined) this.#shardHosts.close();
+    if (run.clusterFields !== undefined) this.#shardHosts.close();
     else if (replicaId !== undefined) await this.#host.stop(replicaId).catch(() => undefined);
   }
 }

@@ -9,25 +9,25 @@ export interface ControllableSession extends ClusterSession {
   runTo(at: Micros): Promise<void>;
 }
 
-type Refusal = Extract<CommandOutcome, { readonly taken: false }>;
+type Refusal = Extract<CommandOutcome, { readonly isAccepted: false }>;
 
 /** The outcome of a command, with all that is needed to repeat the command in a copy of the inputs. */
 export type RecordedOutcome =
   | Refusal
   | {
-      readonly taken: true;
+      readonly isAccepted: true;
       /** The command with the id of the replica that it is for. */
       readonly recorded: TimedCommand;
       /** Number of commands in the inputs before this one. Later commands are dropped, except scripted ones. */
-      readonly before: number;
+      readonly commandsBefore: number;
     };
 
 /** Builds the outcome for a command that the run cannot accept now. `message` is shown to the user. */
 export function rejectCommand(message: string): Refusal {
-  return { taken: false, problem: { field: "run", message } };
+  return { isAccepted: false, problem: { field: "run", message } };
 }
 
 /** Strips the replay details from an outcome. */
 export function toCommandOutcome(outcome: RecordedOutcome): CommandOutcome {
-  return outcome.taken ? { taken: true, at: outcome.recorded.at } : outcome;
+  return outcome.isAccepted ? { isAccepted: true, at: outcome.recorded.at } : outcome;
 }

@@ -1,5 +1,5 @@
 /** Manages one `ReplicaHost` per shard, and reuses them for another run if the replica placement still matches. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { type ReplicaId, slotOf } from "../base/ids.ts";
 import { machinesOfShard, type PlacementTable } from "../model/protocol/shards/placement.ts";
 import type { MachineId } from "../model/protocol/shards/shards.ts";
@@ -22,7 +22,7 @@ export class ShardHosts {
   }
 
   /** Returns one host per shard, reusing the current hosts if possible. Throws if there is no factory. */
-  of({ sharded: { state } }: ShardedRun): readonly ReplicaHost[] {
+  hostsFor({ sharded: { state } }: ShardedRun): readonly ReplicaHost[] {
     const createHost = this.#createHost;
     if (createHost === undefined) throw new Error("a sharded cluster cannot run here");
     this.#state = state;
@@ -30,7 +30,8 @@ export class ShardHosts {
       host.running().every((replica) => {
         const machine = machinesOfShard(state.table, shard)[slotOf(replica)];
         return (
-          machine !== undefined && (present(this.#placements[shard], "a shard").get(replica) ?? machine) === machine
+          machine !== undefined &&
+          (assertDefined(this.#placements[shard], "a shard").get(replica) ?? machine) === machine
         );
       });
     if (this.#hosts.length === state.table.length && this.#hosts.every(isInPlace)) return this.#hosts;
@@ -40,7 +41,7 @@ export class ShardHosts {
     this.#placements = placements;
     this.#hosts = placements.map((placement, shard) =>
       createHost((replica) => {
-        const machine = present(machinesOfShard(this.#state.table, shard)[slotOf(replica)], "a copy's machine");
+        const machine = assertDefined(machinesOfShard(this.#state.table, shard)[slotOf(replica)], "a copy's machine");
         placement.set(replica, machine);
         return machine;
       }),

@@ -1,5 +1,5 @@
 /** Answers the page's queries about a search across shards, without affecting the run. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import type { ClientId } from "../base/ids.ts";
 import { buildReadFacts } from "../model/observers/buildFrame.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
@@ -22,7 +22,7 @@ export async function compareShards(
 ): Promise<ShardedComparison> {
   const { state, clusters } = sharded;
   const comparisons = await Promise.all(
-    clusters.map((cluster, shard) => compareSearch(cluster, present(runs[shard], "a shard"), values, k)),
+    clusters.map((cluster, shard) => compareSearch(cluster, assertDefined(runs[shard], "a shard"), values, k)),
   );
   const askedShards = searchedShards(sharded, values);
   const omittedShards = listOmittedShards(state, client, state.now, askedShards);
@@ -33,7 +33,7 @@ export async function compareShards(
       exclusion: omittedShards.includes(shard) ? "omitted" : askedShards.includes(shard) ? undefined : "notAsked",
       targets: targets[shard] ?? [],
       names: listReplicaNames(state, shard),
-      facts: buildReadFacts(present(clusters[shard], "a shard")),
+      facts: buildReadFacts(assertDefined(clusters[shard], "a shard")),
       comparison,
     }),
   );
@@ -42,9 +42,12 @@ export async function compareShards(
 
 /** The items of the search with this number; undefined unless it is the last one that a command sent. */
 export function findMergedItems({ state, clusters }: ShardedWorld, searchNumber: number): MergedItems | undefined {
-  const { commandedTruth, lastCommanded } = state;
-  if (commandedTruth?.number !== searchNumber || lastCommanded?.number !== searchNumber) return undefined;
-  const ids = new Set(lastCommanded.neighbours.map(({ id }) => id));
+  const { commandedTruth, lastUserSearch } = state;
+  if (commandedTruth?.number !== searchNumber || lastUserSearch?.number !== searchNumber) return undefined;
+  const ids = new Set(lastUserSearch.neighbours.map(({ id }) => id));
   const hits = clusters.flatMap((cluster) => monitorOf(cluster).searches.at(-1)?.neighbours ?? []);
-  return { returned: hits.flatMap(({ id, item }) => (item && ids.has(id) ? item : [])), best: commandedTruth.best };
+  return {
+    returned: hits.flatMap(({ id, item }) => (item && ids.has(id) ? item : [])),
+    trueNearest: commandedTruth.trueNearest,
+  };
 }

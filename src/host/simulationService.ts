@@ -19,10 +19,10 @@ export interface SimulationStart {
   /** The port on which to expose {@link SimulationApi}. */
   readonly service: MessagePort;
   /** Replica workers that the main thread has already started. */
-  readonly ready: readonly (readonly [ReplicaId, WorkerPort])[];
+  readonly readyPorts: readonly (readonly [ReplicaId, WorkerPort])[];
   readonly lookahead: boolean;
   /** New run IDs start above this value, so that they stay unique when the worker is replaced. */
-  readonly runsBefore: number;
+  readonly lastRunId: number;
 }
 
 export interface SimulationApi {
@@ -41,7 +41,7 @@ export interface SimulationApi {
 /** These calls need no timeout: if the page goes away, the browser terminates this worker too. */
 function connectToWorkerProvider(port: MessagePort): Required<WorkerProvider> {
   const connection = new RpcConnection<Required<WorkerProvider>>("the page", port, () => port.close(), {
-    patience: NO_TIMEOUT,
+    timeoutMs: NO_TIMEOUT,
   });
   return {
     runs: () => connection.call((page) => page.runs()),
@@ -52,10 +52,10 @@ function connectToWorkerProvider(port: MessagePort): Required<WorkerProvider> {
 }
 
 /** Exposes the simulation on `service`. Returns a function that shuts it down. */
-export function serveSimulation({ supply, service, ready, lookahead, runsBefore }: SimulationStart): () => void {
+export function serveSimulation({ supply, service, readyPorts, lookahead, lastRunId }: SimulationStart): () => void {
   installFastestKernel();
   const page = connectToWorkerProvider(supply);
-  const host = new PortHost(page, ready);
+  const host = new PortHost(page, readyPorts);
   const hosts = new Set([host]);
   /** A shard's host, which removes itself from `hosts` when it closes. */
   class ShardHost extends PortHost {
@@ -84,13 +84,13 @@ export function serveSimulation({ supply, service, ready, lookahead, runsBefore 
     datasetByName: data.content,
     loadDataset: loadDatasetCode,
     lookahead,
-    runsBefore,
+    lastRunId,
   });
   const frames = new FrameDeltaEncoder();
   const api: SimulationApi = {
     session,
-    open: (inputs, to, table) => data.during(inputs.config.workload, table, () => session.open(inputs, to)),
-    pull: async (knownFrameNumber, followedId) => frames.news(await session.pull(followedId), knownFrameNumber),
+    open: (inputs, to, table) => data.retainDuring(inputs.config.workload, table, () => session.open(inputs, to)),
+    pull: async (knownFrameNumber, followedId) => frames.encode(await session.pull(followedId), knownFrameNumber),
     workerBroke: async (worker, reason) => {
       for (const portHost of hosts) portHost.workerBroke(worker, reason);
     },

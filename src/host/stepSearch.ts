@@ -1,5 +1,5 @@
 /** Finds the step before or after the shown moment on a copy of the open run. A tracer decides what a step is. */
-import { after, earlier, later, type Micros, micros } from "../base/units.ts";
+import { addTime, type Micros, maxTime, micros, minTime } from "../base/units.ts";
 import { capturePosition, everyFewEvents, getShard, type Run, type RunPosition } from "../model/cluster/run.ts";
 import type { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
@@ -30,7 +30,7 @@ export interface StepSearch {
 
 /** Back crosses any gap between the user's commands, so Next step has to cross it too. */
 export function findHorizon({ commands }: Timeline["inputs"], { at }: RunPosition): Micros {
-  return after(micros(Math.max(at, commands.findLast(({ script }) => script !== true)?.at ?? 0)), NEXT_STEP_HORIZON);
+  return addTime(micros(Math.max(at, commands.findLast(({ script }) => script !== true)?.at ?? 0)), NEXT_STEP_HORIZON);
 }
 
 /** A seek applies all faults of an instant before its first event, in every shard. They are therefore one step. */
@@ -51,7 +51,7 @@ export async function findStep<Step extends ShardStep>(
   const { inputs } = timeline;
   // The previous step may lie before the last checkpoint, so each further attempt begins twice as far back.
   for (let latestStart: number = shown.at; ; ) {
-    const replay = timeline.replayTo(after(shown.at, micros(1)), undefined, ({ at }) => at < latestStart);
+    const replay = timeline.replayTo(addTime(shown.at, micros(1)), undefined, ({ at }) => at < latestStart);
     const { run } = replay;
     const start = capturePosition(run);
     for (const { state } of run.clusters) monitorOf(state).endWaiting();
@@ -61,7 +61,7 @@ export async function findStep<Step extends ShardStep>(
       const listAhead = (): readonly Step[] => readSteps().filter((step) => isAhead(step, shown) && step.at < limit);
       const hasFound = (): boolean => listAhead().some(({ at }) => at < run.at);
       const isDone = everyFewEvents(hasFound);
-      const lookahead = new Replay(inputs, dataset, later(run.at, earlier(findHorizon(inputs, shown), limit)), run);
+      const lookahead = new Replay(inputs, dataset, maxTime(run.at, minTime(findHorizon(inputs, shown), limit)), run);
       await advanceInSlices(clock, (shouldStop) => lookahead.advance(() => isDone() || shouldStop()) || hasFound());
       return orderSteps(listAhead())[0];
     }

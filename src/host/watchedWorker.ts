@@ -29,10 +29,10 @@ export class WatchedWorker {
       // The request is rejected when the page ends the worker itself.
       locks.request(lock, { signal }, () => signal.aborted || onBroken(WORKER_ENDED)).catch(() => undefined);
     });
-    this.tell({ kind: "live", lock });
+    this.post({ kind: "live", lock });
   }
 
-  tell(message: WorkerMessage, transferables: Transferable[] = []): void {
+  post(message: WorkerMessage, transferables: Transferable[] = []): void {
     this.#worker.postMessage(message, transferables);
   }
 

@@ -1,5 +1,5 @@
 /** Manages the lifetime of datasets in the simulation worker. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { lazyModule } from "../base/lazyModules.ts";
 import {
   getLoadedDataset,
@@ -28,7 +28,7 @@ export async function loadDatasetCode(name: DatasetName): Promise<void> {
 function getDataset(name: DatasetName): DatasetContent {
   if (name === "products") return getSharedProductsDataset();
   if (isImportedDataset(name)) return getLoadedDataset(name);
-  return present(allDatasets.loaded, `the code for the dataset "${name}"`).datasetByName(name);
+  return assertDefined(allDatasets.loaded, `the code for the dataset "${name}"`).datasetByName(name);
 }
 
 /** Keeps imported vectors in memory for as long as an open or opening run needs them. */
@@ -54,7 +54,7 @@ export class WorkerDatasets {
   };
 
   /** Keeps the run's data in memory while `open` runs, then unloads whatever is no longer needed. */
-  async during(run: NamedData, table: LoadedTable | undefined, open: () => Promise<boolean>): Promise<boolean> {
+  async retainDuring(run: NamedData, table: LoadedTable | undefined, open: () => Promise<boolean>): Promise<boolean> {
     const name = run.dataset;
     if (table !== undefined) registerLoadedTable(table);
     this.#openingDatasets.add(name);

@@ -38,12 +38,12 @@ class MultiTaskWorker {
     this.#taskCount += 1;
     const taskNumber = this.#taskCount;
     this.#failureHandlers.set(taskNumber, onBroken);
-    this.worker.tell({ kind: "serve", number: taskNumber, order: task }, transferables);
-    if (task.part === "loop") void preloadingAllowed.then(() => this.worker.tell({ kind: "preload" }));
+    this.worker.post({ kind: "serve", taskNumber, task }, transferables);
+    if (task.part === "loop") void preloadingAllowed.then(() => this.worker.post({ kind: "preload" }));
     return {
       terminate: () => {
         this.#failureHandlers.delete(taskNumber);
-        this.worker.tell({ kind: "end", number: taskNumber });
+        this.worker.post({ kind: "end", taskNumber });
       },
     };
   }
@@ -59,7 +59,7 @@ class SpareWorker extends MultiTaskWorker {
       this.isReady = true;
       onReady();
     });
-    this.worker.tell({ kind: "load", part: "all" });
+    this.worker.post({ kind: "load", part: "all" });
   }
 }
 
@@ -87,11 +87,11 @@ export function startSpareWorker(): Promise<boolean> {
 export const WORKER_RETRY_DELAYS_MS = [100, 500, 2_000];
 
 interface PendingTask {
-  readonly order: WorkerTask;
+  readonly task: WorkerTask;
   readonly handedOver: Transferable[];
   readonly onBroken: WorkerFailureHandler;
   /** Undefined until a worker has started the task. */
-  serving?: WorkerHandle;
+  handle?: WorkerHandle;
 }
 
 /**
@@ -122,7 +122,7 @@ export class RetryingWorker {
   }
 
   serve(task: WorkerTask, transferables: Transferable[], onBroken: WorkerFailureHandler): WorkerHandle {
-    const pendingTask: PendingTask = { order: task, handedOver: transferables, onBroken };
+    const pendingTask: PendingTask = { task, handedOver: transferables, onBroken };
     this.#tasks.add(pendingTask);
     if (this.#servingWorker !== undefined) this.#begin(this.#servingWorker, pendingTask);
     return { terminate: () => this.#end(pendingTask) };
@@ -134,7 +134,7 @@ export class RetryingWorker {
     if (isUrgent) this.#serveWith(ownWorker);
     else {
       ownWorker.worker.hear(SCRIPTS_LOADED, () => this.#serveWith(ownWorker));
-      ownWorker.worker.tell({ kind: "load", part: this.#part });
+      ownWorker.worker.post({ kind: "load", part: this.#part });
     }
   }
 
@@ -149,7 +149,7 @@ export class RetryingWorker {
       this.#onGone();
       pendingTask.onBroken(reason);
     };
-    pendingTask.serving = worker.serve(pendingTask.order, pendingTask.handedOver, onBroken);
+    pendingTask.handle = worker.serve(pendingTask.task, pendingTask.handedOver, onBroken);
   }
 
   #broke(ownWorker: MultiTaskWorker, reason: string): void {
@@ -171,7 +171,7 @@ export class RetryingWorker {
 
   #end(pendingTask: PendingTask): void {
     if (!this.#tasks.delete(pendingTask)) return;
-    pendingTask.serving?.terminate();
+    pendingTask.handle?.terminate();
     if (this.#tasks.size > 0) return;
     clearTimeout(this.#retryTimer);
     this.#ownWorker?.worker.terminate();

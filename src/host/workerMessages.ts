@@ -7,7 +7,7 @@ import type { SimulationStart } from "./simulationService.ts";
 /** A task for a worker. Its ports are transferred. */
 export type WorkerTask =
   | { readonly part: "replica"; readonly port: MessagePort }
-  | { readonly part: "loop"; readonly order: SimulationStart }
+  | { readonly part: "loop"; readonly task: SimulationStart }
   | { readonly part: "comparison"; readonly start: CompareStart }
   | { readonly part: "plan"; readonly start: PlanStart }
   | ({ readonly part: "reader" } & FileReaderStart);
@@ -20,8 +20,8 @@ export type WorkerMessage =
   | { readonly kind: "load"; readonly part: WorkerTask["part"] | "all" }
   /** Asks a simulation worker to load its lazy modules, in case the network fails later. */
   | { readonly kind: "preload" }
-  | { readonly kind: "serve"; readonly number: number; readonly order: WorkerTask }
-  | { readonly kind: "end"; readonly number: number };
+  | { readonly kind: "serve"; readonly taskNumber: number; readonly task: WorkerTask }
+  | { readonly kind: "end"; readonly taskNumber: number };
 
 /** The reply to a "live" message. */
 export const LOCK_ACQUIRED = "lives";

@@ -64,14 +64,14 @@ export class WriteListReader {
 
   read(inputs: RunInputs, to: Position, question: WriteListQuestion): Promise<WriteList> {
     const { shard, omittedClients = [], budgetMs = Number.POSITIVE_INFINITY } = question;
-    return this.#reads.take(async () => {
+    return this.#reads.enqueue(async () => {
       const recordedRun = this.#recordedRun;
       this.#recordedRun =
         recordedRun && canContinue(recordedRun, inputs, to)
           ? { ...recordedRun, inputs }
           : startCopy(inputs, this.#dataset);
       const { run, recorders } = this.#recordedRun;
-      if (!(await this.#advance(this.#recordedRun, to, budgetMs))) return { reached: run.at, lost: [], failed: [] };
+      if (!(await this.#advance(this.#recordedRun, to, budgetMs))) return { reachedAt: run.at, lost: [], failed: [] };
       const selected = recorders.filter((_, index) => index === (shard ?? index));
       const failed = selected.flatMap((recorder) => recorder.listFailed());
       return {

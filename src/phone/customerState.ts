@@ -4,7 +4,7 @@ import type { PhoneWorkerRequest, PhoneWorkerResponse } from "./run/workerProtoc
 import type { VoterScreen } from "./voterScreen.ts";
 
 export interface CustomerState {
-  readonly number?: number;
+  readonly phoneNumber?: number;
   readonly run: FollowedRun | null;
   readonly shop: PhoneShopState | null;
   /** The search chosen on this phone, or undefined to use the lecturer's search. */
@@ -12,9 +12,9 @@ export interface CustomerState {
   /** An order that has not reached the run yet. It becomes "missed" if the shop stops taking orders first. */
   readonly order?: { readonly product: number } | "missed" | undefined;
   /** The worker's latest response, including its comparison of run hashes. */
-  readonly sight?: PhoneWorkerResponse;
+  readonly workerResponse?: PhoneWorkerResponse;
   /** The hash comparison most recently reported to the server. */
-  readonly reported?: PhoneCheck | undefined;
+  readonly reportedCheck?: PhoneCheck | undefined;
 }
 
 export const INITIAL_CUSTOMER_STATE: CustomerState = { run: null, shop: null };
@@ -38,10 +38,10 @@ function updateShop(customer: CustomerState, shop: PhoneShopState | null): Custo
 export function applyRunEvent(customer: CustomerState, event: PhoneEvent): CustomerState {
   switch (event.kind) {
     case "you":
-      return { ...customer, number: event.number };
+      return { ...customer, phoneNumber: event.number };
     case "run":
       // Every connection starts with this event. The server may have restarted, so report the hash check again.
-      return { ...customer, run: event.run, reported: undefined };
+      return { ...customer, run: event.run, reportedCheck: undefined };
     case "at":
       return { ...customer, run: customer.run && { link: customer.run.link, mark: event.mark } };
     case "shop":
@@ -53,24 +53,24 @@ export function applyRunEvent(customer: CustomerState, event: PhoneEvent): Custo
 
 /** After a hash mismatch, the shop stays hidden until the phone's run matches the lecturer's again. */
 export function applyWorkerResponse(customer: CustomerState, response: PhoneWorkerResponse): CustomerState {
-  const previousCheck = customer.sight?.checked;
-  const hashCheck = response.checked ?? (previousCheck?.check === "other" ? previousCheck : undefined);
+  const previousCheck = customer.workerResponse?.hashCheck;
+  const hashCheck = response.hashCheck ?? (previousCheck?.check === "other" ? previousCheck : undefined);
   const screen = hashCheck?.check === "other" ? undefined : response.screen;
   return {
     ...customer,
-    sight: { checked: hashCheck, screen },
+    workerResponse: { hashCheck, screen },
     order: screen?.order === undefined ? customer.order : undefined,
   };
 }
 
 /** Returns undefined while there is no run to follow. */
-export function buildWorkerRequest({ run, number, shop, search }: CustomerState): PhoneWorkerRequest | undefined {
-  return run === null || number === undefined ? undefined : { run, number, shop, search };
+export function buildWorkerRequest({ run, phoneNumber, shop, search }: CustomerState): PhoneWorkerRequest | undefined {
+  return run === null || phoneNumber === undefined ? undefined : { run, number: phoneNumber, shop, search };
 }
 
-export function getUnsentHashCheck({ sight, reported }: CustomerState): PhoneCheck | undefined {
-  const hashCheck = sight?.checked;
-  return hashCheck?.check === reported?.check && hashCheck?.hash === reported?.hash ? undefined : hashCheck;
+export function getUnsentHashCheck({ workerResponse, reportedCheck }: CustomerState): PhoneCheck | undefined {
+  const hashCheck = workerResponse?.hashCheck;
+  return hashCheck?.check === reportedCheck?.check && hashCheck?.hash === reportedCheck?.hash ? undefined : hashCheck;
 }
 
 const HASH_CHECK_ERRORS = {
@@ -80,18 +80,18 @@ const HASH_CHECK_ERRORS = {
 
 /** The text shown between questions, when neither the shop nor an exercise is on screen. */
 export function describeIdleScreen(
-  { run, shop, sight }: CustomerState,
+  { run, shop, workerResponse }: CustomerState,
   hasExercise = false,
-): Partial<Pick<VoterScreen, "title" | "more" | "foot">> {
+): Partial<Pick<VoterScreen, "title" | "subtitle" | "footer">> {
   if (run === null) return {};
-  const { check, hash } = sight?.checked ?? {};
+  const { check, hash } = workerResponse?.hashCheck ?? {};
   if (check === "other" || check === "cannot") {
     const message = `${HASH_CHECK_ERRORS[check]} You can still vote.`;
     return shop === null && !hasExercise
-      ? { foot: message }
-      : { title: "Look at your neighbour’s phone.", more: message };
+      ? { footer: message }
+      : { title: "Look at your neighbour’s phone.", subtitle: message };
   }
-  if (shop !== null) return { title: "Opening the shop…", more: "Your phone is catching up with the simulation." };
+  if (shop !== null) return { title: "Opening the shop…", subtitle: "Your phone is catching up with the simulation." };
   if (check === undefined || hash !== run.mark.stand?.hash) return {};
-  return { foot: "Your phone is in sync with the lecture." };
+  return { footer: "Your phone is in sync with the lecture." };
 }

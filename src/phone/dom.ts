@@ -1,12 +1,12 @@
 /** DOM helpers for the phone page. Strings always become text nodes, never markup. */
 
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 
 type Child = Node | string;
 
 /** The element of `phone.html` with this id. */
 export function requireElement(id: string): HTMLElement {
-  return present(document.getElementById(id), id);
+  return assertDefined(document.getElementById(id), id);
 }
 
 export function createHtmlElement<Name extends keyof HTMLElementTagNameMap>(

@@ -12,20 +12,20 @@ import type { ClusterSketch } from "./run/clusterSketch.ts";
 
 export interface ExerciseScreen {
   readonly title: string;
-  readonly more: string;
+  readonly subtitle: string;
   readonly cluster: ClusterSketch;
   readonly figures: readonly { readonly value: string; readonly label: string }[];
   /** The fraction of the allowed time that has passed. `time` gives the same as text. */
-  readonly share: number;
+  readonly elapsedFraction: number;
   readonly time: string;
   /** The label of the start/pause button. Empty when the button is hidden. */
   readonly control: string;
   readonly isReady: boolean;
   readonly actions: readonly string[];
-  readonly chosen: number | null;
+  readonly chosenIndex: number | null;
   readonly canPress: boolean;
-  readonly foot: string;
-  readonly warns: boolean;
+  readonly footer: string;
+  readonly isWarning: boolean;
 }
 
 const PAUSE_HINT = "You can pause while you choose.";
@@ -83,17 +83,17 @@ export function buildExerciseScreen(player: ExerciseState, exercise: OfferedExer
   const control = getControlLabel(player, exercise);
   return {
     title,
-    more: subtitle,
-    cluster: (player.played?.id === exercise.id && player.played.sketches[player.step ?? 0]) || [],
+    subtitle,
+    cluster: (player.simulation?.id === exercise.id && player.simulation.sketches[player.step ?? 0]) || [],
     figures: exercise.measures.map(({ label }, index) => ({ value: String(values?.[index] ?? "–"), label })),
-    share: elapsedSteps / exercise.pressSteps,
+    elapsedFraction: elapsedSteps / exercise.pressSteps,
     time: `${formatSeconds(elapsedSteps)} of ${exercise.pressSteps / EXERCISE_STEPS_PER_SECOND} s`,
     control,
     isReady: control === "Start",
     actions: exercise.actions.map(({ say }) => say),
-    chosen: press?.action ?? null,
+    chosenIndex: press?.action ?? null,
     canPress: canChooseAction(player),
-    foot: footerText,
-    warns: isWarning,
+    footer: footerText,
+    isWarning,
   };
 }

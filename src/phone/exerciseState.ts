@@ -11,9 +11,9 @@ import type { ExerciseRequest, SimulatedExercise } from "./run/simulateExercise.
 const FAST_FORWARD_FACTOR = 3;
 
 export interface ExerciseState {
-  readonly turn: OfferedExercise | null;
+  readonly exercise: OfferedExercise | null;
   /** The action chosen on this phone. It may belong to an earlier exercise. */
-  readonly own: PhoneExerciseAnswer | undefined;
+  readonly ownAction: PhoneExerciseAnswer | undefined;
   /** True once the server has recorded the action for the current exercise. */
   readonly isCounted: boolean;
   /** The step on screen. Undefined until the student starts. */
@@ -22,28 +22,31 @@ export interface ExerciseState {
   /** Set during a practice run, whose action is never submitted. */
   readonly practice?: { readonly press?: ExercisePress } | undefined;
   /** The worker's last run. */
-  readonly played?: SimulatedExercise | undefined;
+  readonly simulation?: SimulatedExercise | undefined;
 }
 
-export function createExerciseState(ownAction: ExerciseState["own"]): ExerciseState {
-  return { turn: null, own: ownAction, isCounted: false, step: undefined, isPaused: false };
+export function createExerciseState(ownAction: ExerciseState["ownAction"]): ExerciseState {
+  return { exercise: null, ownAction, isCounted: false, step: undefined, isPaused: false };
 }
 
-export function getChosenAction({ turn, own, practice }: ExerciseState): ExercisePress | undefined {
+export function getChosenAction({ exercise, ownAction, practice }: ExerciseState): ExercisePress | undefined {
   if (practice !== undefined) return practice.press;
-  return own !== undefined && own.turn === turn?.id ? own.press : undefined;
+  return ownAction !== undefined && ownAction.turn === exercise?.id ? ownAction.press : undefined;
 }
 
 /** The server's record of the action takes precedence, because it may have come from another tab. */
 export function applyExerciseEvent(player: ExerciseState, event: PhoneEvent): ExerciseState {
   if (event.kind !== "turn") return player;
   const { turn, press } = event;
-  const current = turn?.id === player.turn?.id ? player : { ...createExerciseState(player.own), played: player.played };
-  const ownAction = turn !== null && press !== null ? { turn: turn.id, press } : player.own;
+  const current =
+    turn?.id === player.exercise?.id
+      ? player
+      : { ...createExerciseState(player.ownAction), simulation: player.simulation };
+  const ownAction = turn !== null && press !== null ? { turn: turn.id, press } : player.ownAction;
   const updated = {
     ...current,
-    turn,
-    own: ownAction,
+    exercise: turn,
+    ownAction,
     isCounted: press !== null,
     practice: press === null ? current.practice : undefined,
   };
@@ -56,18 +59,20 @@ export function applyExerciseEvent(player: ExerciseState, event: PhoneEvent): Ex
 /** If time ran out without an action, the baseline run is reused. */
 export function buildExerciseRequest(player: ExerciseState): ExerciseRequest | undefined {
   const press = getChosenAction(player);
-  return player.turn === null ? undefined : { turn: player.turn, press: press?.action === null ? undefined : press };
+  return player.exercise === null
+    ? undefined
+    : { turn: player.exercise, press: press?.action === null ? undefined : press };
 }
 
 /** Returns the metrics at the current step, or undefined until the worker has computed them. */
 export function getCurrentMetrics(player: ExerciseState): readonly number[] | undefined {
-  const { turn, played, step = 0 } = player;
-  if (played === undefined || played.id !== turn?.id) return undefined;
-  const [ownPress, computedPress] = [buildExerciseRequest(player)?.press, played.press];
+  const { exercise, simulation, step = 0 } = player;
+  if (simulation === undefined || simulation.id !== exercise?.id) return undefined;
+  const [ownPress, computedPress] = [buildExerciseRequest(player)?.press, simulation.press];
   const isOwnAction = ownPress?.action === computedPress?.action && ownPress?.step === computedPress?.step;
   // The baseline run is identical up to the step of the action.
   return isOwnAction || (computedPress === undefined && step <= (ownPress?.step ?? 0))
-    ? played.readings[step]
+    ? simulation.readings[step]
     : undefined;
 }
 
@@ -77,19 +82,19 @@ export function canChooseAction(player: ExerciseState): boolean {
 }
 
 export function chooseExerciseAction(player: ExerciseState, action: number | null): ExerciseState {
-  const { turn, step = 0 } = player;
-  if (turn === null || !canChooseAction(player)) return player;
+  const { exercise, step = 0 } = player;
+  if (exercise === null || !canChooseAction(player)) return player;
   const press = { action, step: action === null ? 0 : step };
   return {
     ...player,
     isPaused: false,
-    ...(player.practice ? { practice: { press } } : { own: { turn: turn.id, press } }),
+    ...(player.practice ? { practice: { press } } : { ownAction: { turn: exercise.id, press } }),
   };
 }
 
 /** True before the first attempt, and once a practice run has its action. */
 export function canStartExercise(player: ExerciseState): boolean {
-  if (player.turn?.isOpen !== true) return false;
+  if (player.exercise?.isOpen !== true) return false;
   return player.step === undefined ? getCurrentMetrics(player) !== undefined : player.practice?.press !== undefined;
 }
 
@@ -105,19 +110,22 @@ export function toggleExercisePlayback(player: ExerciseState): ExerciseState {
 
 /** Advances by one timer tick. If time runs out, "no action" is submitted. */
 export function advanceExercise(player: ExerciseState): ExerciseState {
-  const { turn, step, isPaused } = player;
-  if (turn === null || step === undefined || isPaused || step === turn.steps) return player;
-  if (canChooseAction(player) && step + 1 >= turn.pressSteps) return chooseExerciseAction(player, null);
+  const { exercise, step, isPaused } = player;
+  if (exercise === null || step === undefined || isPaused || step === exercise.steps) return player;
+  if (canChooseAction(player) && step + 1 >= exercise.pressSteps) return chooseExerciseAction(player, null);
   const updated = {
     ...player,
-    step: Math.min(turn.steps, step + (canChooseAction(player) ? 1 : FAST_FORWARD_FACTOR)),
+    step: Math.min(exercise.steps, step + (canChooseAction(player) ? 1 : FAST_FORWARD_FACTOR)),
   };
   return getCurrentMetrics(updated) === undefined ? player : updated;
 }
 
 /** Returns the action to keep resending until the server has it or the exercise closes. */
 export function getUnsentAction(player: ExerciseState): PhoneExerciseAnswer | undefined {
-  return player.turn?.isOpen === true && !player.isCounted && !player.practice && getChosenAction(player) !== undefined
-    ? player.own
+  return player.exercise?.isOpen === true &&
+    !player.isCounted &&
+    !player.practice &&
+    getChosenAction(player) !== undefined
+    ? player.ownAction
     : undefined;
 }

@@ -54,7 +54,7 @@ let clock: ReturnType<typeof setInterval> | undefined;
 const pause = (wait: number) => new Promise((resolve) => setTimeout(resolve, wait));
 
 const sendToWorker = connectToRunWorker((response) => {
-  player = { ...player, played: response.played };
+  player = { ...player, simulation: response.simulation };
   changeCustomer(applyWorkerResponse(customer, response));
 });
 
@@ -65,15 +65,15 @@ function requestScreen(): void {
 
 /** Renders the screen with the highest priority: not admitted, then a question, then an exercise, then the shop. */
 function draw(): void {
-  const isIdle = !voter.question && (voter.line === "open" || voter.line === "lost");
-  const exercise = isIdle && (customer.sight?.checked?.check ?? "same") === "same" ? player.turn : null;
-  const screen = isIdle && !exercise && customer.shop && customer.run ? customer.sight?.screen : undefined;
+  const isIdle = !voter.question && (voter.connection === "open" || voter.connection === "lost");
+  const exercise = isIdle && (customer.workerResponse?.hashCheck?.check ?? "same") === "same" ? player.exercise : null;
+  const screen = isIdle && !exercise && customer.shop && customer.run ? customer.workerResponse?.screen : undefined;
   requireElement("voter").hidden = screen !== undefined || exercise !== null;
   requireElement("shop").hidden = screen === undefined;
   requireElement("turn").hidden = exercise === null;
   if (exercise !== null) {
     renderExercise(
-      buildExerciseScreen(player, exercise, voter.line === "lost"),
+      buildExerciseScreen(player, exercise, voter.connection === "lost"),
       () => changePlayer(toggleExercisePlayback(player)),
       () => changePlayer(startPractice(player)),
       (actionIndex) => changePlayer(chooseExerciseAction(player, actionIndex)),
@@ -81,13 +81,13 @@ function draw(): void {
     return;
   }
   if (screen === undefined) {
-    const between = describeIdleScreen(customer, player.turn !== null);
+    const between = describeIdleScreen(customer, player.exercise !== null);
     renderVote(buildVoterScreen(voter, between), (answerIndex) => changeVoter(selectAnswer(voter, answerIndex)));
     return;
   }
   renderShop(screen, {
     order: customer.order,
-    isLost: voter.line === "lost",
+    isLost: voter.connection === "lost",
     onSearch: (search) => changeCustomer({ ...customer, search }),
     onOrder: (product) => changeCustomer({ ...customer, order: { product } }),
   });
@@ -101,7 +101,7 @@ function changeCustomer(nextState: CustomerState): void {
   void sendOrder();
 }
 
-function saveToHistory(pressed: VoterState["pressed"], ownAction: ExerciseState["own"]): void {
+function saveToHistory(pressed: VoterState["lastAnswer"], ownAction: ExerciseState["ownAction"]): void {
   try {
     history.replaceState({ pressed, own: ownAction }, "");
   } catch (error) {
@@ -111,7 +111,8 @@ function saveToHistory(pressed: VoterState["pressed"], ownAction: ExerciseState[
 }
 
 function changeVoter(nextState: VoterState): void {
-  if (JSON.stringify(nextState.pressed) !== JSON.stringify(voter.pressed)) saveToHistory(nextState.pressed, player.own);
+  if (JSON.stringify(nextState.lastAnswer) !== JSON.stringify(voter.lastAnswer))
+    saveToHistory(nextState.lastAnswer, player.ownAction);
   voter = nextState;
   draw();
   void sendAnswer();
@@ -119,11 +120,12 @@ function changeVoter(nextState: VoterState): void {
 
 function changePlayer(nextState: ExerciseState): void {
   if (nextState === player) return;
-  if (JSON.stringify(nextState.own) !== JSON.stringify(player.own)) saveToHistory(voter.pressed, nextState.own);
-  if (nextState.turn?.id !== player.turn?.id) {
+  if (JSON.stringify(nextState.ownAction) !== JSON.stringify(player.ownAction))
+    saveToHistory(voter.lastAnswer, nextState.ownAction);
+  if (nextState.exercise?.id !== player.exercise?.id) {
     clearInterval(clock);
     // The exercise pauses while the phone sleeps.
-    if (nextState.turn)
+    if (nextState.exercise)
       clock = setInterval(() => document.hidden || changePlayer(advanceExercise(player)), EXERCISE_STEP_MS);
   }
   player = nextState;
@@ -138,7 +140,7 @@ const reconnect = connectToClassServer({
     changeCustomer(applyRunEvent(customer, event));
     changePlayer(applyExerciseEvent(player, event));
   },
-  onLost: () => changeVoter({ ...voter, line: "lost" }),
+  onLost: () => changeVoter({ ...voter, connection: "lost" }),
 });
 
 /** Returns a function that starts `task`, unless it is running already. */
@@ -156,7 +158,7 @@ function oneAtATime(task: () => Promise<void>): () => Promise<void> {
 const sendAnswer = oneAtATime(async () => {
   for (let answer = getUnsentAnswer(voter); answer !== undefined; answer = getUnsentAnswer(voter)) {
     const status = await postToClassServer("answer", answer);
-    if (status === undefined) changeVoter({ ...voter, line: "lost" });
+    if (status === undefined) changeVoter({ ...voter, connection: "lost" });
     if (status === 204) changeVoter(markAnswerAccepted(voter, answer));
     if (status === 204 && getUnsentAnswer(voter) !== answer) continue;
     await pause(RESEND_INTERVAL_MS);
@@ -169,7 +171,7 @@ const sendAnswer = oneAtATime(async () => {
 const submitExercise = oneAtATime(async () => {
   for (let ownAction = getUnsentAction(player); ownAction !== undefined; ownAction = getUnsentAction(player)) {
     const status = await postToClassServer("turn", ownAction);
-    if (status === undefined) changeVoter({ ...voter, line: "lost" });
+    if (status === undefined) changeVoter({ ...voter, connection: "lost" });
     await pause(RESEND_INTERVAL_MS);
     if (status !== undefined && getUnsentAction(player) === ownAction) reconnect();
   }
@@ -178,7 +180,7 @@ const submitExercise = oneAtATime(async () => {
 /** Reports the latest hash comparison to the server, at most once a second. */
 const sendCheck = oneAtATime(async () => {
   for (let check = getUnsentHashCheck(customer); check !== undefined; check = getUnsentHashCheck(customer)) {
-    if ((await postToClassServer("check", check)) === 204) customer = { ...customer, reported: check };
+    if ((await postToClassServer("check", check)) === 204) customer = { ...customer, reportedCheck: check };
     await pause(RESEND_INTERVAL_MS);
   }
 });

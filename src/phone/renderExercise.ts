@@ -16,16 +16,16 @@ export function renderExercise(
   onPractice: () => void,
   onAction: (actionIndex: number) => void,
 ): void {
-  const { title, more, figures, time, control, actions, foot } = screen;
-  renderIfChanged(requireElement("exercise-words"), [title, more], () => [
+  const { title, subtitle, figures, time, control, actions, footer } = screen;
+  renderIfChanged(requireElement("exercise-words"), [title, subtitle], () => [
     createHtmlElement("h1", "", title),
-    createHtmlElement("p", "quiet", more),
+    createHtmlElement("p", "quiet", subtitle),
   ]);
   renderIfChanged(requireElement("cluster"), screen.cluster, () => screen.cluster.flatMap(createSide));
   renderIfChanged(requireElement("figures"), figures, () =>
     figures.map(({ value, label }) => createHtmlElement("p", "", createHtmlElement("b", "", value), ` ${label}`)),
   );
-  requireElement("passed").setAttribute("value", String(screen.share));
+  requireElement("passed").setAttribute("value", String(screen.elapsedFraction));
   renderIfChanged(requireElement("time"), time);
   const button = requireElement("control");
   renderIfChanged(button, control);
@@ -40,11 +40,11 @@ export function renderExercise(
     actions.map((label) => createHtmlElement("li", "", createHtmlElement("button", "", label))),
   );
   for (const [index, action] of [...list.querySelectorAll("button")].entries()) {
-    action.setAttribute("aria-pressed", String(index === screen.chosen));
+    action.setAttribute("aria-pressed", String(index === screen.chosenIndex));
     // A disabled button would lose the focus.
     action.setAttribute("aria-disabled", String(!screen.canPress));
     action.onclick = () => onAction(index);
   }
-  renderIfChanged(requireElement("exercise-foot"), foot);
-  requireElement("exercise-foot").toggleAttribute("data-warns", screen.warns);
+  renderIfChanged(requireElement("exercise-foot"), footer);
+  requireElement("exercise-foot").toggleAttribute("data-warns", screen.isWarning);
 }

@@ -16,11 +16,11 @@ function createProductImage(imageName: string | undefined): Element {
   return createSvgElement("svg", { class: "goods", viewBox: "0 0 64 64", "aria-hidden": "true" }, ...use);
 }
 
-function createHeader({ name, order }: ShopScreen, orderState: ShopOptions["order"]): readonly Node[] {
+function createHeader({ clientName, order }: ShopScreen, orderState: ShopOptions["order"]): readonly Node[] {
   if (order === undefined) {
     const subtitle = orderState === "missed" ? "Ordering closed before your order arrived." : "Your order is queued.";
     return [
-      createHtmlElement("h1", "", name),
+      createHtmlElement("h1", "", clientName),
       ...(orderState === undefined ? [] : [createHtmlElement("p", "quiet", subtitle)]),
     ];
   }
@@ -33,14 +33,14 @@ function createHeader({ name, order }: ShopScreen, orderState: ShopOptions["orde
   const card = createHtmlElement(
     "div",
     order.isLost ? "order lost" : order.isAtRisk ? "order at-risk" : "order",
-    createProductImage(order.picture),
+    createProductImage(order.image),
     textBlock,
   );
-  return [createHtmlElement("h1", "", order.title), createHtmlElement("p", "quiet", order.more), card];
+  return [createHtmlElement("h1", "", order.title), createHtmlElement("p", "quiet", order.subtitle), card];
 }
 
 function createProductRow(
-  { name, picture, price, note, mark, product }: ShopRow,
+  { name, image, price, note, staleness, product }: ShopRow,
   onOrder: ShopOptions["onOrder"] | undefined,
 ): Node {
   const worth = price === "" ? [] : [createHtmlElement("b", "price", price), " "];
@@ -51,7 +51,7 @@ function createProductRow(
     ...worth,
     createHtmlElement("span", "note", note),
   );
-  const row = createHtmlElement("li", mark ?? "", createProductImage(picture), textBlock);
+  const row = createHtmlElement("li", staleness ?? "", createProductImage(image), textBlock);
   if (product === undefined || onOrder === undefined) return row;
   const button = createHtmlElement("button", "", "Order");
   button.setAttribute("aria-label", `Order ${name}`);
@@ -61,19 +61,19 @@ function createProductRow(
 }
 
 export function renderShop(screen: ShopScreen, { order, isLost, onSearch, onOrder }: ShopOptions): void {
-  const { name, searches, search, rows, nothing, server } = screen;
-  renderIfChanged(requireElement("shop-words"), [name, screen.order, order], () => createHeader(screen, order));
+  const { clientName, searches, search, rows, emptyMessage, server } = screen;
+  renderIfChanged(requireElement("shop-words"), [clientName, screen.order, order], () => createHeader(screen, order));
   const field = requireElement("search");
   // Rebuild the options only when the search changes, so that an open dropdown is not disturbed.
   renderIfChanged(field, search, () => searches.map((query) => new Option(query, query, false, query === search)));
   if (field instanceof HTMLSelectElement) field.onchange = () => onSearch(field.value);
   const canOrder = typeof order !== "object";
-  renderIfChanged(requireElement("products"), [rows, nothing, canOrder], () =>
-    nothing === ""
+  renderIfChanged(requireElement("products"), [rows, emptyMessage, canOrder], () =>
+    emptyMessage === ""
       ? rows.map((row) => createProductRow(row, canOrder ? onOrder : undefined))
-      : [createHtmlElement("li", "quiet", nothing)],
+      : [createHtmlElement("li", "quiet", emptyMessage)],
   );
-  const footerText = isLost ? "The connection was lost, so the shop is not updating. Reconnecting…" : screen.foot;
+  const footerText = isLost ? "The connection was lost, so the shop is not updating. Reconnecting…" : screen.footer;
   const sign = server === "" ? [] : [createHtmlElement("b", "replica", server)];
   sign[0]?.setAttribute("aria-hidden", "true");
   renderIfChanged(requireElement("shop-foot"), [server, footerText], () => [

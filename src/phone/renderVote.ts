@@ -1,17 +1,17 @@
 /** Renders the voting screen into `phone.html`. */
-import { present } from "../base/assert.ts";
+import { assertDefined } from "../base/assert.ts";
 import { CURVE_VIEW_BOX } from "../data/scenarios/lessons/curveViewBox.ts";
 import { createHtmlElement, createSvgElement, renderIfChanged, requireElement } from "./dom.ts";
 import type { AnswerButton, VoterScreen } from "./voterScreen.ts";
 
 const MAX_ANSWERS_IN_ONE_COLUMN = 5;
 
-function createHeader({ premise, title, more, verdict }: VoterScreen): readonly Node[] {
+function createHeader({ premise, title, subtitle, verdict }: VoterScreen): readonly Node[] {
   const line = (className: string, text: string) => (text === "" ? [] : [createHtmlElement("p", className, text)]);
-  const headings = [...line("", premise), createHtmlElement("h1", "", title), ...line("quiet", more)];
+  const headings = [...line("", premise), createHtmlElement("h1", "", title), ...line("quiet", subtitle)];
   if (verdict === undefined) return headings;
-  const { said, fact, cost } = verdict;
-  const lines = [...line("quiet", said), createHtmlElement("strong", "", fact), ...line("quiet", cost)];
+  const { choiceText, fact, cost } = verdict;
+  const lines = [...line("quiet", choiceText), createHtmlElement("strong", "", fact), ...line("quiet", cost)];
   return [...headings, createHtmlElement("div", "verdict", ...lines)];
 }
 
@@ -38,21 +38,21 @@ function createAnswerButton(answer: AnswerButton, truth: string, onPress: () => 
 }
 
 export function renderVote(screen: VoterScreen, onPress: (answerIndex: number) => void): void {
-  const { title, more, verdict, answers, truth, isOpen, foot, warns } = screen;
-  renderIfChanged(requireElement("words"), [screen.premise, title, more, verdict], () => createHeader(screen));
+  const { title, subtitle, verdict, answers, truth, isOpen, footer, isWarning } = screen;
+  renderIfChanged(requireElement("words"), [screen.premise, title, subtitle, verdict], () => createHeader(screen));
   const list = requireElement("answers");
   renderIfChanged(list, [truth, answers.map(({ digit, say, curve }) => [digit, say, curve])], () =>
     answers.map((answer, index) => createAnswerButton(answer, truth, () => onPress(index))),
   );
   list.toggleAttribute("data-many", answers.length > MAX_ANSWERS_IN_ONE_COLUMN);
   for (const [index, { isChosen, isDark, mark }] of answers.entries()) {
-    const button = present(list.children[index]?.firstElementChild, "an answer");
+    const button = assertDefined(list.children[index]?.firstElementChild, "an answer");
     button.setAttribute("aria-pressed", String(isChosen));
     // A disabled button would lose the focus.
     button.setAttribute("aria-disabled", String(!isOpen));
     button.toggleAttribute("data-dark", isDark);
-    renderIfChanged(present(button.lastElementChild, "a mark"), mark);
+    renderIfChanged(assertDefined(button.lastElementChild, "a mark"), mark);
   }
-  renderIfChanged(requireElement("foot"), foot);
-  requireElement("foot").toggleAttribute("data-warns", warns);
+  renderIfChanged(requireElement("foot"), footer);
+  requireElement("foot").toggleAttribute("data-warns", isWarning);
 }

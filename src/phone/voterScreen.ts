@@ -16,16 +16,16 @@ export interface VoterScreen {
   /** The situation that the question is about, shown above it. */
   readonly premise: string;
   readonly title: string;
-  readonly more: string;
+  readonly subtitle: string;
   /** Feedback on this student's answer, shown after the reveal. */
-  readonly verdict: { readonly said: string; readonly fact: string; readonly cost: string } | undefined;
+  readonly verdict: { readonly choiceText: string; readonly fact: string; readonly cost: string } | undefined;
   readonly answers: readonly AnswerButton[];
   readonly isOpen: boolean;
   /** SVG path of the run's curve; empty without one. */
   readonly truth: string;
-  readonly foot: string;
+  readonly footer: string;
   /** True if the footer reports a problem. */
-  readonly warns: boolean;
+  readonly isWarning: boolean;
 }
 
 const REJECTION_MESSAGES = {
@@ -53,8 +53,8 @@ function getChosenIndex(voter: VoterState, { vote, isOpen }: AskedQuestion): num
 }
 
 function describeDeliveryProblem(voter: VoterState): string | undefined {
-  if (voter.line === "opening") return undefined;
-  if (voter.line === "lost") {
+  if (voter.connection === "opening") return undefined;
+  if (voter.connection === "lost") {
     return getUnsentAnswer(voter) === undefined
       ? "Connection lost. Reconnecting…"
       : "Your answer has not arrived yet. Retrying…";
@@ -75,10 +75,10 @@ function buildFeedback(question: AskedQuestion, chosenIndex: number | null): Vot
   const verdict = chosenIndex === null ? undefined : question.outcome?.verdicts[chosenIndex];
   if (chosenIndex === null || verdict === undefined) return undefined;
   const feedbackText = verdict.isRight ? "You were right." : verdict.fact || "That is not what happened.";
-  return { said: `You said: ${formatAnswer(question, chosenIndex)}.`, fact: feedbackText, cost: verdict.cost };
+  return { choiceText: `You said: ${formatAnswer(question, chosenIndex)}.`, fact: feedbackText, cost: verdict.cost };
 }
 
-function buildQuestionScreen(voter: VoterState, question: AskedQuestion): Omit<VoterScreen, "warns"> {
+function buildQuestionScreen(voter: VoterState, question: AskedQuestion): Omit<VoterScreen, "isWarning"> {
   const { outcome, isOpen, vote, words } = question;
   const chosenIndex = getChosenIndex(voter, question);
   const answers = question.answers.map((answer, index) => {
@@ -90,33 +90,33 @@ function buildQuestionScreen(voter: VoterState, question: AskedQuestion): Omit<V
   return {
     premise: outcome === null ? question.more : "",
     title: outcome?.words ?? words,
-    more: isDiscussing ? "Convince your neighbour, then vote again." : "",
+    subtitle: isDiscussing ? "Convince your neighbour, then vote again." : "",
     verdict: buildFeedback(question, chosenIndex),
     answers,
     isOpen,
     truth: outcome?.curve ?? "",
-    foot: buildFooter(voter, question),
+    footer: buildFooter(voter, question),
   };
 }
 
 /** `between` overrides the text shown between questions. */
 export function buildVoterScreen(
   voter: VoterState,
-  between: Partial<Pick<VoterScreen, "title" | "more" | "foot">> = {},
+  between: Partial<Pick<VoterScreen, "title" | "subtitle" | "footer">> = {},
 ): VoterScreen {
-  const { line, question } = voter;
-  if (line !== "opening" && line !== "open" && line !== "lost") {
-    const [title, subtitle] = REJECTION_MESSAGES[line];
-    return { ...WITHOUT_ANSWERS, title, more: subtitle, foot: "", warns: false };
+  const { connection, question } = voter;
+  if (connection !== "opening" && connection !== "open" && connection !== "lost") {
+    const [title, subtitle] = REJECTION_MESSAGES[connection];
+    return { ...WITHOUT_ANSWERS, title, subtitle, footer: "", isWarning: false };
   }
   const waits = {
     ...WITHOUT_ANSWERS,
     title: "Watch the screen.",
-    more: "The next question will appear here.",
-    foot: line === "open" ? "You have joined anonymously." : "Connecting…",
+    subtitle: "The next question will appear here.",
+    footer: connection === "open" ? "You have joined anonymously." : "Connecting…",
     ...between,
   };
   const screen = question ? buildQuestionScreen(voter, question) : waits;
   const trouble = describeDeliveryProblem(voter);
-  return { ...screen, foot: trouble ?? screen.foot, warns: trouble !== undefined };
+  return { ...screen, footer: trouble ?? screen.footer, isWarning: trouble !== undefined };
 }

@@ -8,7 +8,7 @@ import type {
 } from "../data/classroom/classMessages.ts";
 
 export interface VoterState {
-  readonly line: "opening" | "open" | "lost" | DisconnectReason;
+  readonly connection: "opening" | "open" | "lost" | DisconnectReason;
   /** Null between questions. Undefined until the server has sent the current question. */
   readonly question: AskedQuestion | null | undefined;
   /** This phone's answers to the question, as the server has them. */
@@ -17,11 +17,13 @@ export interface VoterState {
    * The last answer chosen on this phone. `isTaken` records a successful HTTP response, and `hasArrived` the confirming
    * event.
    */
-  readonly pressed: { readonly answer: PhoneAnswer; readonly hasArrived: boolean; readonly isTaken?: true } | undefined;
+  readonly lastAnswer:
+    | { readonly answer: PhoneAnswer; readonly hasArrived: boolean; readonly isTaken?: true }
+    | undefined;
 }
 
-export function createVoterState(pressed: VoterState["pressed"]): VoterState {
-  return { line: "opening", question: undefined, ballot: { first: null, second: null }, pressed };
+export function createVoterState(lastAnswer: VoterState["lastAnswer"]): VoterState {
+  return { connection: "opening", question: undefined, ballot: { first: null, second: null }, lastAnswer };
 }
 
 /** Returns the index of the answer given in the first or second round. */
@@ -39,15 +41,15 @@ export function selectAnswer(voter: VoterState, answerIndex: number): VoterState
   if (question?.isOpen !== true) return voter;
   return {
     ...voter,
-    pressed: { answer: { question: question.id, vote: question.vote, place: answerIndex }, hasArrived: false },
+    lastAnswer: { answer: { question: question.id, vote: question.vote, place: answerIndex }, hasArrived: false },
   };
 }
 
 /** Records the server's HTTP acknowledgement, because a phone that locks now would miss the confirming event. */
 export function markAnswerAccepted(voter: VoterState, answer: PhoneAnswer): VoterState {
-  const { pressed } = voter;
-  return pressed?.answer === answer && !pressed.hasArrived
-    ? { ...voter, pressed: { ...pressed, isTaken: true } }
+  const { lastAnswer } = voter;
+  return lastAnswer?.answer === answer && !lastAnswer.hasArrived
+    ? { ...voter, lastAnswer: { ...lastAnswer, isTaken: true } }
     : voter;
 }
 
@@ -56,23 +58,23 @@ export function markAnswerAccepted(voter: VoterState, answer: PhoneAnswer): Vote
  * server has a different answer, that answer came from another tab and is newer.
  */
 export function applyVoteEvent(voter: VoterState, event: PhoneEvent): VoterState {
-  if (event.kind === "away") return { ...voter, line: event.why };
-  if (event.kind !== "asks") return { ...voter, line: "open" };
+  if (event.kind === "away") return { ...voter, connection: event.why };
+  if (event.kind !== "asks") return { ...voter, connection: "open" };
   const { question, ballot } = event;
-  const { pressed } = voter;
-  if (pressed === undefined || pressed.answer.question !== question?.id) return { ...voter, question, ballot };
-  const countedAnswer = getBallotAnswer(ballot, pressed.answer.vote);
-  const hasArrived = countedAnswer === pressed.answer.place || (pressed.hasArrived && countedAnswer !== null);
-  return { ...voter, question, ballot, pressed: { answer: pressed.answer, hasArrived } };
+  const { lastAnswer } = voter;
+  if (lastAnswer === undefined || lastAnswer.answer.question !== question?.id) return { ...voter, question, ballot };
+  const countedAnswer = getBallotAnswer(ballot, lastAnswer.answer.vote);
+  const hasArrived = countedAnswer === lastAnswer.answer.place || (lastAnswer.hasArrived && countedAnswer !== null);
+  return { ...voter, question, ballot, lastAnswer: { answer: lastAnswer.answer, hasArrived } };
 }
 
 /** Returns the answer to keep resending until the server has it or the vote closes. */
-export function getUnsentAnswer({ pressed, question }: VoterState): PhoneAnswer | undefined {
-  return pressed?.hasArrived === false && isForOpenVote(pressed.answer, question) ? pressed.answer : undefined;
+export function getUnsentAnswer({ lastAnswer, question }: VoterState): PhoneAnswer | undefined {
+  return lastAnswer?.hasArrived === false && isForOpenVote(lastAnswer.answer, question) ? lastAnswer.answer : undefined;
 }
 
 /** True if the vote closed before the last answer arrived. Stays true until the next answer is chosen. */
-export function hasMissedVote({ pressed, question }: VoterState): boolean {
-  if (pressed === undefined || pressed.hasArrived || pressed.isTaken) return false;
-  return question !== undefined && !isForOpenVote(pressed.answer, question);
+export function hasMissedVote({ lastAnswer, question }: VoterState): boolean {
+  if (lastAnswer === undefined || lastAnswer.hasArrived || lastAnswer.isTaken) return false;
+  return question !== undefined && !isForOpenVote(lastAnswer.answer, question);
 }

@@ -7,7 +7,7 @@ const MAX_LOAD_JITTER_MS = 20_000;
 
 const LOAD_RETRY_MS = 5_000;
 
-const UNSUPPORTED_RESPONSE: PhoneWorkerResponse = { checked: { check: "cannot", hash: null }, screen: undefined };
+const UNSUPPORTED_RESPONSE: PhoneWorkerResponse = { hashCheck: { check: "cannot", hash: null }, screen: undefined };
 
 async function loadProductImages(): Promise<void> {
   const response = await fetch(drawings).catch(() => undefined);

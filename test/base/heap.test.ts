@@ -18,7 +18,7 @@ describe("heap", () => {
         const heap = new Heap(ascending);
         for (const item of items) heap.push(item);
         expect(heap.size).toBe(items.length);
-        expect(heap.inOrder()).toEqual(items.slice().sort((a, b) => a - b));
+        expect(heap.sorted()).toEqual(items.slice().sort((a, b) => a - b));
         expect(drain(heap)).toEqual(items.slice().sort((a, b) => a - b));
       }),
     );

@@ -178,8 +178,8 @@ describe("a packed copy", () => {
     const second = packed({ log: [...log.slice(2_500), ...steps(6_000, 6_300)] }, pool);
     const elsewhere = packed({ log: steps(1_234, 6_000) }, pool);
     for (const graph of [first, second, elsewhere]) graph.pack(Number.POSITIVE_INFINITY);
-    const known = new Set(first.stretches());
-    const own = (graph: PackedGraph<object>) => [...graph.stretches()].filter((stretch) => !known.has(stretch));
+    const known = new Set(first.chunks());
+    const own = (graph: PackedGraph<object>) => [...graph.chunks()].filter((stretch) => !known.has(stretch));
     expect(known.size).toBeGreaterThan(8);
     expect(own(second).length).toBeLessThanOrEqual(4);
     expect(own(elsewhere).length).toBeLessThanOrEqual(3);
@@ -192,7 +192,7 @@ describe("chunks that several graphs share", () => {
     const log = steps(0, length);
     const graphs = [packed({ first: log[0], log }, pool), packed({ first: log[0], log }, pool)] as const;
     for (const graph of graphs) graph.pack(Number.POSITIVE_INFINITY);
-    pool.retain(graphs.map((graph) => graph.stretches()));
+    pool.retain(graphs.map((graph) => graph.chunks()));
     return graphs;
   }
 

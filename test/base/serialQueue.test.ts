@@ -6,10 +6,10 @@ it("runs one task at a time and continues after a failure", async () => {
   const turns = new SerialQueue();
   const seen: string[] = [];
   const visit = (name: string, fails = false) =>
-    turns.take(async () => {
+    turns.enqueue(async () => {
       seen.push(`${name} in`);
       await Promise.resolve();
-      seen.push(`${name} out, ${turns.contended ? "others wait" : "nobody waits"}`);
+      seen.push(`${name} out, ${turns.isContended ? "others wait" : "nobody waits"}`);
       if (fails) throw new Error(name);
       return name;
     });

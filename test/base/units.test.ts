@@ -1,6 +1,6 @@
 // Time units, ids, assertions, and the interleaving of inputs and timers.
 import { describe, expect, it } from "vitest";
-import { assert, InvariantError, present } from "../../src/base/assert.ts";
+import { assert, assertDefined, InvariantError } from "../../src/base/assert.ts";
 import {
   clientId,
   isClient,
@@ -13,15 +13,15 @@ import {
 } from "../../src/base/ids.ts";
 import { interleave, type TimedInput } from "../../src/base/interleave.ts";
 import {
-  after,
-  between,
-  earlier,
-  later,
+  addTime,
   type Micros,
+  maxTime,
   micros,
   millis,
+  minTime,
   NEVER,
   seconds,
+  timeBetween,
   toMillis,
   toSeconds,
 } from "../../src/base/units.ts";
@@ -37,10 +37,10 @@ describe("units", () => {
   });
 
   it("saturate at NEVER", () => {
-    expect(after(NEVER, seconds(1))).toBe(NEVER);
-    expect(after(seconds(1), millis(1))).toBe(1_001_000);
-    expect(between(seconds(2), seconds(1))).toBe(-1_000_000);
-    expect([earlier(NEVER, millis(1)), later(millis(2), millis(1))]).toEqual([1_000, 2_000]);
+    expect(addTime(NEVER, seconds(1))).toBe(NEVER);
+    expect(addTime(seconds(1), millis(1))).toBe(1_001_000);
+    expect(timeBetween(seconds(2), seconds(1))).toBe(-1_000_000);
+    expect([minTime(NEVER, millis(1)), maxTime(millis(2), millis(1))]).toEqual([1_000, 2_000]);
   });
 });
 
@@ -55,8 +55,8 @@ describe("ids and assertions", () => {
 
   it("broken invariants throw", () => {
     expect(() => assert(false, "so it is")).toThrow("so it is");
-    expect(() => present(undefined, "the leader")).toThrow("the leader is missing");
-    expect(present(0, "zero")).toBe(0);
+    expect(() => assertDefined(undefined, "the leader")).toThrow("the leader is missing");
+    expect(assertDefined(0, "zero")).toBe(0);
   });
 });
 
@@ -85,12 +85,12 @@ describe("interleave", () => {
     const inputs = [input(5, 9, "a"), input(10, 3, "b"), input(10, 7, "c")];
     expect(interleave(aTicker(), inputs, micros(21), 99)).toEqual({
       processed: ["5 a from 9", "10 b from 3", "10 tick from 5", "10 c from 7", "20 tick from 5"],
-      taken: 3,
+      inputCount: 3,
     });
   });
 
   it("stops at its limit and at the end of the window, which is not included", () => {
-    expect(interleave(aTicker(), [input(5, 9, "a"), input(6, 9, "b")], micros(99), 1).taken).toBe(1);
+    expect(interleave(aTicker(), [input(5, 9, "a"), input(6, 9, "b")], micros(99), 1).inputCount).toBe(1);
     expect(interleave(aTicker(), [], micros(10), 99).processed).toEqual([]);
   });
 });

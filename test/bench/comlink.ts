@@ -2,7 +2,7 @@
  * Measures event throughput over Comlink, using MessageChannels in Node and real workers in Chromium, with and without
  * lookahead batching.
  */
-import { after, seconds } from "../../src/base/units.ts";
+import { addTime, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
@@ -24,7 +24,7 @@ async function overChannels(virtualSeconds: number, lookahead: boolean): Promise
     await session.pause();
     const before = (await session.pull()).counters.eventsProcessed;
     const start = performance.now();
-    await session.runTo(after(WARM_UP, seconds(virtualSeconds)));
+    await session.runTo(addTime(WARM_UP, seconds(virtualSeconds)));
     const wallSeconds = (performance.now() - start) / 1_000;
     const events = (await session.pull()).counters.eventsProcessed - before;
     return { eventsPerSecond: events / wallSeconds, virtualPerSecond: virtualSeconds / wallSeconds };

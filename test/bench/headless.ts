@@ -1,6 +1,6 @@
 /** Measures single-threaded simulation speed, and the overhead of checkers, the recall probe and leaderless mode. */
 import { majorityOf } from "../../src/base/ids.ts";
-import { after, seconds } from "../../src/base/units.ts";
+import { addTime, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { createRun } from "../../src/model/history/replay.ts";
@@ -36,7 +36,7 @@ function createWarmRun(replicaCount: number, judged: boolean): Run {
 function rate(replicaCount: number, virtualSeconds: number): number {
   const run = createWarmRun(replicaCount, true);
   const start = performance.now();
-  run.runUntil(after(run.state.now, seconds(virtualSeconds)));
+  run.runUntil(addTime(run.state.now, seconds(virtualSeconds)));
   return (virtualSeconds * 1_000) / (performance.now() - start);
 }
 
@@ -46,7 +46,7 @@ function overhead(runs: { readonly with: Run; readonly without: Run }, virtualSe
   for (let slice = 0; slice < virtualSeconds; slice += 20) {
     for (const name of ["with", "without"] as const) {
       const before = process.cpuUsage();
-      runs[name].runUntil(after(runs[name].state.now, seconds(20)));
+      runs[name].runUntil(addTime(runs[name].state.now, seconds(20)));
       const { user, system } = process.cpuUsage(before);
       spent[name] += user + system;
     }

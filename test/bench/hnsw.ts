@@ -38,7 +38,7 @@ function measure(items: readonly Item[], queries: readonly Item[], seed: number)
   const { insertions } = createJournal(items, rngStream(seed, 1));
   const graph = new HnswGraph(kernels(), DIMENSION, SHAPE);
   const start = performance.now();
-  graph.follow(insertions, Number.POSITIVE_INFINITY);
+  graph.syncWith(insertions, Number.POSITIVE_INFINITY);
   const buildSeconds = (performance.now() - start) / 1_000;
   const matrix = new ItemMatrix(kernels(), items);
   const found = ({ embedding }: Item) =>

@@ -5,7 +5,7 @@
 
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { getShard } from "../../src/model/cluster/run.ts";
@@ -75,7 +75,7 @@ function createShardsWithDiagram(): Advance {
   monitorOf(getShard(run, shard).state).endWaiting();
   const queries = new DiagramQueries(new Checkpointer(sharded, dataset, systemClock), dataset, systemClock);
   return async (at) => {
-    await queries.itemHistory(present(item, "an item").id, { at, shard });
+    await queries.itemHistory(assertDefined(item, "an item").id, { at, shard });
     run.runUntil(at);
     return run.at;
   };

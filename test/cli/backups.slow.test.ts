@@ -50,7 +50,7 @@ function run(options: object) {
 function checkExported(lines: readonly string[]) {
   const read = readHistory(lines.join("\n"));
   if (!read.ok) throw new Error(read.problem);
-  return checkHistory(read.history.operations, read.history.beginning).linearizable;
+  return checkHistory(read.history.operations, read.history.initialState).linearizable;
 }
 
 describe("a bulk delete", () => {
@@ -192,13 +192,13 @@ describe("a restore", () => {
   it("can be crossed in both directions by seeking, and restarts a product's history", async () => {
     const options = badImport([RESTORE]);
     const session = await openPausedSession(compileInputs({ ...options, workload: {} }), seconds(38));
-    const end = await session.ask("hashNow");
-    expect(await session.ask("itemHistory", "p-082")).toMatchObject({ total: 0, values: [{ category: "Tents" }] });
+    const end = await session.query("hashNow");
+    expect(await session.query("itemHistory", "p-082")).toMatchObject({ total: 0, values: [{ category: "Tents" }] });
     await session.seek(seconds(30));
-    expect(await session.ask("itemHistory", "p-082")).toMatchObject({ total: 1 });
-    expect((await session.ask("backups", "Tents")).replicas[0]?.items).toBe(0);
+    expect(await session.query("itemHistory", "p-082")).toMatchObject({ total: 1 });
+    expect((await session.query("backups", "Tents")).replicas[0]?.items).toBe(0);
     await session.seek(seconds(38));
-    expect(await session.ask("hashNow")).toEqual(end);
+    expect(await session.query("hashNow")).toEqual(end);
     session.close();
   });
 });
@@ -219,7 +219,7 @@ describe("restores among random faults", () => {
     const options = { ...random, actions, cluster: { readPolicy: "linearizable" } };
     const inPage = replay(compileInputs(options), datasetByName("products"), seconds(8));
     expect(run(options).report).toMatchObject({ reads: { stale: 0 }, writes: { lost: 0 } });
-    expect(monitorOf(inPage.state).customers?.counts.stale).toBe(0);
+    expect(monitorOf(inPage.state).answerCounts?.counts.stale).toBe(0);
   });
 
   it.each(listSeeds(caseCount(30, 1)))("cost what the diagram predicts (seed %i)", (seed) => {
@@ -232,7 +232,7 @@ describe("restores among random faults", () => {
       ...writes.slice(-1),
     ]) {
       const restored = start();
-      restored.take({ command: { kind: "restoreBackup", to, replayLog: replayed > 0 } });
+      restored.applyCommand({ command: { kind: "restoreBackup", to, replayLog: replayed > 0 } });
       expect(new BackupRecorder(restored.state).result("Tents")).toMatchObject({
         discarded,
         replicas: [{ items }, { items }, { items }],

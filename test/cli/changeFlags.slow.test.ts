@@ -1,6 +1,6 @@
 // The flags that the drill's short output prints, given back to the command. No trial runs.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { describeTest, listChangeFlags } from "../../src/cli/drill/changeFlags.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
@@ -19,14 +19,14 @@ type Cluster = ReturnType<typeof buildDrillClusters>[number];
 /** `source` is a preset or a scenario. */
 function build(source: string, sets: readonly string[]): Cluster {
   const start = PRESETS.some(({ name }) => name === source) ? `--preset=${source}` : source;
-  return present(
+  return assertDefined(
     buildDrillClusters(readDrillOptions([start, ...sets.flatMap((set) => ["--set", set])]))[0],
     "a cluster",
   );
 }
 
 function print(cluster: Cluster, settings: readonly SweptSetting[]): readonly string[] {
-  return listSetArguments({ settings: present(listChangeFlags(cluster, settings), JSON.stringify(settings)) });
+  return listSetArguments({ settings: assertDefined(listChangeFlags(cluster, settings), JSON.stringify(settings)) });
 }
 
 it.each([
@@ -50,7 +50,7 @@ it.each([
   const [source = "", ...sets] = text.split(" ");
   const follow = (cluster: Cluster, settings: readonly SweptSetting[]): Cluster => {
     const flags = print(cluster, settings);
-    const [built, wanted] = [build(source, flags), present(applyChange(cluster.setup, { settings }), "a setup")];
+    const [built, wanted] = [build(source, flags), assertDefined(applyChange(cluster.setup, { settings }), "a setup")];
     expect(configWithoutVectors(built.setup), flags.join(" ")).toEqual(configWithoutVectors(wanted));
     return built;
   };
@@ -75,7 +75,7 @@ it.each([
   const [source = "", ...sets] = text.split(" ");
   const cluster = build(source, sets);
   const change = listChanges(planColumn(cluster)).find(({ title }) => title === "Add a replica");
-  expect(print(cluster, present(change, "the change").settings).join(" ")).toBe(expected);
+  expect(print(cluster, assertDefined(change, "the change").settings).join(" ")).toBe(expected);
 });
 
 it("says that the flags replace the user's, if there are any", () => {

@@ -7,8 +7,8 @@ import { ReplicaRunner } from "../../src/host/replicaRunner.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 it("releases the previous run's replicas", async () => {
-  // Loading a replica reads `searched` on every replica in the thread, which reveals leaks.
-  const looks = vi.spyOn(ReplicaRunner.prototype, "searched", "get");
+  // Loading a replica reads `searchableItems` on every replica in the thread, which reveals leaks.
+  const looks = vi.spyOn(ReplicaRunner.prototype, "searchableItems", "get");
   const loads = vi.spyOn(ReplicaRunner.prototype, "load");
   onTestFinished(() => void vi.restoreAllMocks());
   const scenario = compileTestScenario(builtInScenario("two-am"), seconds(0.2));

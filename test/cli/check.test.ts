@@ -26,7 +26,7 @@ function historyIn(lines: readonly string[], initial?: string): HistoryFile {
 
 function check(lines: readonly string[], initial?: string): string {
   const history = historyIn(lines, initial);
-  return formatHistoryVerdict(checkHistory(history.operations, history.beginning), history, false);
+  return formatHistoryVerdict(checkHistory(history.operations, history.initialState), history, false);
 }
 
 function problemOf(...lines: readonly string[]): string {

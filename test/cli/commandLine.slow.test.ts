@@ -32,7 +32,7 @@ async function hashInThePage(): Promise<string> {
   await session.pause();
   await session.open({ modelVersion: MODEL_VERSION, config, commands: [{ at: seconds(1), command }] }, seconds(2));
   await session.runTo(seconds(4));
-  const { runHash } = await session.ask("hashNow");
+  const { runHash } = await session.query("hashNow");
   session.close();
   unloadAllBut([]);
   return runHash;

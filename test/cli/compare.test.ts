@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { nextBelow, nextChance, rngStream } from "../../src/base/rng.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { readExperimentOptions } from "../../src/cli/experimentOptions.ts";
@@ -18,7 +18,7 @@ import { shortenOptions } from "../../src/cli/experiments/shortLabels.ts";
 import { splitIntoBatches } from "../../src/cli/trialMessages.ts";
 import { formatSweptValue } from "../../src/data/scenarios/config/applySettings.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
-import { quantilesOf, toHistogram } from "../../src/model/observers/quantiles.ts";
+import { summarizeLatencies, toHistogram } from "../../src/model/observers/quantiles.ts";
 import { caseCount } from "../support/cases.ts";
 
 describe("--set", () => {
@@ -107,7 +107,7 @@ describe("the conclusion over several seeds", () => {
   /** Like `concluded`, but the overrides depend on the zero-based seed. */
   const inSeeds = (seeds: number, set: string, ...changes: readonly ((seed: number) => object)[]) => {
     const trials = changes.map((of) => Array.from({ length: seeds }, (_, seed) => ({ ...trial, ...of(seed) })));
-    return compareExperiment.tell?.({ set }, "it").conclude?.(trials);
+    return compareExperiment.createReporter?.({ set }, "it").conclude?.(trials);
   };
 
   it("names the best case on each concern", () => {
@@ -145,7 +145,7 @@ describe("the conclusion over several seeds", () => {
   it("never picks a winner that lost more writes in fewer seeds", () => {
     const losing = (lost: (seed: number) => number) =>
       Array.from({ length: 20 }, (_, seed) => ({ ...trial, lost: lost(seed) }));
-    const { conclude } = compareExperiment.tell?.({ set: "cluster.writeQuorum=1,2" }, "it") ?? {};
+    const { conclude } = compareExperiment.createReporter?.({ set: "cluster.writeQuorum=1,2" }, "it") ?? {};
     const sentence = conclude?.([losing((seed) => (seed < 3 ? 400 : 0)), losing((seed) => (seed < 16 ? 1 : 0))]);
     expect(sentence).toMatch(/^No case is clearly best/);
   });
@@ -153,7 +153,7 @@ describe("the conclusion over several seeds", () => {
   it("picks a winner among equal settings less than once in twenty tries", () => {
     const rng = rngStream(1, 1);
     const any = () => ({ ...trial, lost: nextChance(rng, 0.5) ? 100 + nextBelow(rng, 50) : 0 });
-    const { conclude } = compareExperiment.tell?.({ set: "cluster.writeQuorum=1,2,3" }, "it") ?? {};
+    const { conclude } = compareExperiment.createReporter?.({ set: "cluster.writeQuorum=1,2,3" }, "it") ?? {};
     const tries = Array.from({ length: 200 }, () =>
       conclude?.(Array.from({ length: 3 }, () => Array.from({ length: 20 }, any))),
     );
@@ -197,7 +197,7 @@ describe("the conclusion over several seeds", () => {
     fc.assert(
       fc.property(fc.array(latencies, { minLength: 1, maxLength: 6 }), (runs) => {
         const told = summariseComparison(runs.map((values) => ({ ...trial, clientWrites: toHistogram(values) })));
-        const { p50, p99 } = quantilesOf(runs.flat());
+        const { p50, p99 } = summarizeLatencies(runs.flat());
         expect([told.clientWriteLatencyP50Ms, told.clientWriteLatencyP99Ms]).toEqual([p50, p99]);
       }),
       { numRuns: caseCount(200, 60), seed: 1 },
@@ -287,17 +287,17 @@ describe("a comparison", () => {
     const opened = await compareExperiment.open(order.flags, order.subject);
     const tried = (from: number, to: number) =>
       splitIntoBatches(order, from, to, 20).flatMap(({ position, firstSeed, count }) =>
-        Array.from({ length: count }, (_, at) => present(opened.cases[position], "a case").trial(firstSeed + at)),
+        Array.from({ length: count }, (_, at) => assertDefined(opened.cases[position], "a case").trial(firstSeed + at)),
       );
-    const { text, beside } = formatExperimentResults(order, opened, tried(0, 4), "csv");
+    const { text, sideNote } = formatExperimentResults(order, opened, tried(0, 4), "csv");
     const [head, ...rows] = text.trimEnd().split("\n");
     expect(head).toMatch(/^cluster\.mode,until,seeds,client_write_latency_p50_ms,client_write_latency_p99_ms,/);
     expect(rows.map((row) => row.split(",").slice(0, 3))).toEqual([
       ["async", "2s", "2"],
       ["sync", "2s", "2"],
     ]);
-    expect(beside).toMatch(/over 2 seeds/);
-    expect(beside).not.toContain("made no difference");
+    expect(sideNote).toMatch(/over 2 seeds/);
+    expect(sideNote).not.toContain("made no difference");
 
     const idle = await compareExperiment.open(
       { set: "cluster.writeQuorum=1,2\ncluster.readPolicy=any,quorum" },
@@ -325,12 +325,12 @@ describe("a comparison", () => {
       });
       const merged = mergeParts(files);
       const { flags, subject } = merged.order;
-      const telling = present(compareExperiment.tell, "a report without files")(flags, subject);
-      expect(formatExperimentResults(merged.order, telling, merged.trials, "csv")).toEqual({ text, beside });
+      const telling = assertDefined(compareExperiment.createReporter, "a report without files")(flags, subject);
+      expect(formatExperimentResults(merged.order, telling, merged.trials, "csv")).toEqual({ text, sideNote });
       expect(() => mergeParts(files.slice(1))).toThrow(new InputError("--merge: part 3 of 3 is missing"));
       expect(() => mergeParts([...files, ...files.slice(2)])).toThrow("1.json: is part 1, and so is ");
       writeFileSync(
-        present(files[0], "a file"),
+        assertDefined(files[0], "a file"),
         serialisePart({ ...order, seed: 2 }, opened.inputs, { part: 3, parts: 3 }, []),
       );
       expect(() => mergeParts(files)).toThrow("2.json: does not belong to the same experiment as ");

@@ -1,6 +1,6 @@
 // Tests the table and conclusion that `experiment compare` prints.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatExperimentResults } from "../../src/cli/experimentResults.ts";
 import { compareExperiment } from "../../src/cli/experiments/compare.ts";
 import { runComparisonTrial } from "../../src/cli/experiments/comparisonMetrics.ts";
@@ -19,8 +19,12 @@ function print(
 ) {
   const trials = changes.flatMap((change) => Array(seeds).fill({ ...TRIAL, ...change }));
   const order = { experiment: "compare", flags: { set }, trials: seeds, seed: 1 };
-  return formatExperimentResults(order, present(compareExperiment.tell, "a report")({ set }, "file"), trials, format)
-    .text;
+  return formatExperimentResults(
+    order,
+    assertDefined(compareExperiment.createReporter, "a report")({ set }, "file"),
+    trials,
+    format,
+  ).text;
 }
 
 it("states the trade-off with short labels, and keeps the full labels in JSON", () => {

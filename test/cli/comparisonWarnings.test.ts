@@ -14,7 +14,7 @@ function unwrap<Value>(result: ScenarioResult<Value>): Value {
 
 /** Passes the trials through JSON and reads no scenario, as `--merge` does. */
 function listWarnings(set: string, trials: readonly (readonly Trial[])[]): readonly string[] | undefined {
-  return compareExperiment.tell?.({ set }, "file").listRunWarnings?.(JSON.parse(JSON.stringify(trials)));
+  return compareExperiment.createReporter?.({ set }, "file").listRunWarnings?.(JSON.parse(JSON.stringify(trials)));
 }
 
 function runAndListWarnings(set: string, actions: readonly object[]): readonly string[] | undefined {

@@ -1,6 +1,6 @@
 // The report, lesson measures, trace, warnings and experiments of runs with a controller.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { runComparisonTrial, summariseComparison } from "../../src/cli/experiments/comparisonMetrics.ts";
 import { applySweptSettings, expandCombinations } from "../../src/cli/experiments/parameterSweep.ts";
@@ -29,7 +29,7 @@ function start(parts: ScenarioParts) {
   const runUntil = (until: Micros): void => {
     for (const timed of commands.slice(inline.state.commands.length).filter(({ at }) => at < until)) {
       inline.runUntil(timed.at);
-      inline.take(timed);
+      inline.applyCommand(timed);
     }
     inline.runUntil(until);
   };
@@ -72,7 +72,7 @@ describe("the report", () => {
     for (let time = 1; time <= 5_000; time += 1) {
       sampled.runUntil(millis(time));
       const { controller, members } = sampled.state;
-      if (present(controller, "a controller").assignment.inSync.length <= 1) alone += 0.001;
+      if (assertDefined(controller, "a controller").assignment.inSync.length <= 1) alone += 0.001;
       if (members.filter(({ alive, status }) => alive && status.role === "leader").length > 1) split += 0.001;
     }
     const { report, controller } = run(parts);

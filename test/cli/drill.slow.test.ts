@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
 import { type DrillReport, drill, type Report, type Scenario, ScenarioError } from "../../src/cli/library.ts";
@@ -107,7 +107,7 @@ describe("replicascope drill", () => {
     expect(code).toBe(0);
     expect(report).toStrictEqual(JSON.parse(out));
     expect(report.clusters[0]?.lossSearch).toMatchObject({ status: "found", includesDiskLoss: true });
-    const loss = present(report.clusters[0]?.shortestLoss ?? undefined, "a loss");
+    const loss = assertDefined(report.clusters[0]?.shortestLoss ?? undefined, "a loss");
     expect(loss.faults).toHaveLength(1);
     expect((await simulate("loss", loss.scenario)).writes.lost).toBe(loss.lostWrites);
   });
@@ -166,11 +166,11 @@ it("gives the same qualifications in JSON, in the terminal and in Markdown", asy
   const table = await runDrill(planDrill([{ name: "A", setup, warnings: ["About the input."] }], 1), inlineRunner);
   const outcome = { table, searches: [], suggestions: [] };
   const { method, clusters } = buildDrillReport(outcome);
-  const { size, calibration, changes, assumptions, differences, warnings, failures } = present(
+  const { size, calibration, changes, assumptions, differences, warnings, failures } = assertDefined(
     clusters[0],
     "a cluster",
   );
-  const frozen = present(
+  const frozen = assertDefined(
     failures.find(({ id }) => id === "leader-pause"),
     "a freeze",
   );

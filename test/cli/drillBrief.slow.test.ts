@@ -1,6 +1,6 @@
 // The drill's default output, from real trials.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { listDistinctWarnings } from "../../src/cli/drill/briefTable.ts";
 import { formatDrillBrief } from "../../src/cli/drill/drillBrief.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
@@ -35,7 +35,7 @@ function expectToFit(text: string): void {
   expect(lines.filter((line) => measureWidth(line) > 100)).toEqual([]);
 }
 
-const columnOf = ({ table }: DrillOutcome) => present(table.columns[0], "a column");
+const columnOf = ({ table }: DrillOutcome) => assertDefined(table.columns[0], "a column");
 
 /** The tests further down need the drills of these presets anyway. */
 const USUAL_PRESETS = ["patroni", "redis-sentinel", "qdrant", "weaviate"];
@@ -132,7 +132,7 @@ it("keeps the conclusion, the default and the other losses in the details and in
 
 it("tries changes only for the worst failure, and finds what the full search puts first", async () => {
   const outcome = await drill("--set cluster.mode=async");
-  const { failure } = present(drawConclusion(columnOf(outcome)), "a conclusion");
+  const { failure } = assertDefined(drawConclusion(columnOf(outcome)), "a conclusion");
   const full = await findSuggestions(columnOf(outcome), failure, outcome.table.seeds, inlineRunner);
   expect(outcome.suggestions).toEqual([new Map([[failure, { ...full, suggestions: full.suggestions.slice(0, 1) }]])]);
 });

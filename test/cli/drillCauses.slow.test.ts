@@ -1,6 +1,6 @@
 // Causes and suggestions on the command line and in the library.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type DrillReport, drill } from "../../src/cli/library.ts";
 import { PHASE_WORDING } from "../../src/drill/causeWording.ts";
 import { readRepositoryFile } from "../docs/markdown.ts";
@@ -13,7 +13,7 @@ async function runJson(...args: string[]): Promise<DrillReport> {
   return JSON.parse(await printDrill([...args, "--json"]));
 }
 
-const failuresOf = ({ clusters }: DrillReport) => present(clusters[0], "a cluster").failures;
+const failuresOf = ({ clusters }: DrillReport) => assertDefined(clusters[0], "a cluster").failures;
 
 let shared: Promise<DrillReport> | undefined;
 
@@ -46,7 +46,7 @@ it("gives every failure its cause, and phases that add up to the worst run's out
 it("suggests arguments that give the promised figures", async () => {
   const failures = failuresOf(await runSuggesting());
   expect(failures[0]).toMatchObject({ id: "none", cause: null, phases: [], suggestions: [] });
-  const isolated = present(
+  const isolated = assertDefined(
     failures.find(({ id }) => id === "leader-isolated"),
     "the isolation",
   );
@@ -58,7 +58,7 @@ it("suggests arguments that give the promised figures", async () => {
     gain,
     price,
     ...figures
-  } = present(isolated.suggestions?.[0], "a suggestion");
+  } = assertDefined(isolated.suggestions?.[0], "a suggestion");
   expect(caveats).toEqual([]);
   expect([gain[0], price.length > 0]).toEqual(["No writes are lost.", true]);
   const repeated = await runJson("--seeds", "1", ...set.flatMap((one) => ["--set", one]));
@@ -86,7 +86,7 @@ it("says in every output what another replica takes in an existing Qdrant collec
   const args = ["--preset", "qdrant", "--set", "replication_factor=1", "--seeds", "1", "--suggest"];
   const crash = failuresOf(await runJson(...args)).find(({ id }) => id === "leader-crash");
   const advice = crash?.suggestions?.find(({ set }) => set.join().startsWith("replication_factor="));
-  const { text, source } = present(advice?.caveats[0], "a caveat");
+  const { text, source } = assertDefined(advice?.caveats[0], "a caveat");
   expect(text).toMatch(/creates no copies of an existing collection.*replicate_shard/);
   expect((await printDrill(args)).replace(/\s+/g, " ")).toContain(`Caveat: ${text} ${source} `);
   expect(await printDrill([...args, "--markdown"])).toContain(

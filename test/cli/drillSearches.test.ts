@@ -1,6 +1,6 @@
 // What the drill's outputs say about searches, and the limits on them.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
@@ -10,7 +10,7 @@ import { formatDrillMarkdown } from "../../src/drill/drillMarkdown.ts";
 import { failures, outcome, table } from "./drillSearchesHelpers.ts";
 
 const findFailure = (id: DrillFailure["id"]): DrillFailure =>
-  present(
+  assertDefined(
     failures.find((one) => one.id === id),
     id,
   );

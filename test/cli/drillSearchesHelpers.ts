@@ -1,4 +1,4 @@
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
 import { drillSetup } from "../support/drills.ts";
 
@@ -6,4 +6,4 @@ export const table = await drillSetup({ cluster: { preset: "weaviate", settings:
 
 export const outcome = { table, searches: [], suggestions: [] };
 
-export const { failures } = present(buildDrillReport(outcome).clusters[0], "a cluster");
+export const { failures } = assertDefined(buildDrillReport(outcome).clusters[0], "a cluster");

@@ -18,7 +18,7 @@ function check(text: string, initial?: string): string {
   const { history } = read;
   return (
     describeUncheckableHistory(history) ??
-    formatHistoryVerdict(checkHistory(history.operations, history.beginning), history, false)
+    formatHistoryVerdict(checkHistory(history.operations, history.initialState), history, false)
   );
 }
 

@@ -43,7 +43,7 @@ function listViolations({ report }: ReturnType<typeof run>): readonly string[] {
 function isLinearizable(lines: readonly object[]): boolean | undefined {
   const read = readHistory(lines.map((line) => JSON.stringify(line)).join("\n"));
   if (!read.ok) throw new Error(read.problem);
-  return checkHistory(read.history.operations, read.history.beginning).linearizable;
+  return checkHistory(read.history.operations, read.history.initialState).linearizable;
 }
 
 describe.each([

@@ -1,7 +1,7 @@
 // Tests membership changes in scenario files, reports and causal explanations.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds, ZERO } from "../../src/base/units.ts";
 import { describeUnmetRequirement } from "../../src/cli/evaluateReport.ts";
 import { runScenario } from "../../src/cli/headless.ts";
@@ -18,7 +18,7 @@ import { readScenario } from "../support/scenarioText.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";
 
 const example = JSON.parse(
-  present(/```json\n(.*?)```/s.exec(readFileSync("docs/concepts/membership.md", "utf8"))?.[1], "an example"),
+  assertDefined(/```json\n(.*?)```/s.exec(readFileSync("docs/concepts/membership.md", "utf8"))?.[1], "an example"),
 );
 
 function read(keys: object) {
@@ -49,9 +49,11 @@ describe("the example of docs/concepts/membership.md", () => {
 
   it("stops without the replacement, and omits membership from the report", () => {
     const report = reportOf({ actions: [example.actions[0], example.actions[2]] });
-    expect([report.unavailableSeconds, "members" in report, "membership" in present(report.replicas.r1, "r1")]).toEqual(
-      [4, false, false],
-    );
+    expect([
+      report.unavailableSeconds,
+      "members" in report,
+      "membership" in assertDefined(report.replicas.r1, "r1"),
+    ]).toEqual([4, false, false]);
   });
 });
 
@@ -115,24 +117,24 @@ describe("a causal explanation", () => {
   const written = recording.result();
 
   function factsBehind(kind: string): readonly string[] {
-    const { at, id } = present(
+    const { at, id } = assertDefined(
       written.events.findLast(({ facts }) =>
         facts.some(({ fact }) => fact.kind === kind && (fact.kind !== "steppedDown" || fact.was === "leader")),
       ),
       kind,
     );
-    const fact = present(
+    const fact = assertDefined(
       written.events.find((event) => event.id === id)?.facts.find((told) => told.fact.kind === kind),
       kind,
     );
-    const all = ({ claim, because }: Reason): readonly string[] => [
+    const all = ({ claim, causes }: Reason): readonly string[] => [
       ...(claim.kind === "fact"
         ? [`${claim.fact.source === "replica" ? claim.fact.replicaId : ""} ${claim.fact.fact.kind}`]
         : []),
-      ...because.flatMap(all),
+      ...causes.flatMap(all),
     ];
     return all(
-      present(explain(written, { kind: "fact", at, sequence: fact.sequence }), "an answer").explanation.reason,
+      assertDefined(explain(written, { kind: "fact", at, sequence: fact.sequence }), "an answer").explanation.reason,
     );
   }
 

@@ -125,10 +125,10 @@ describe.skipIf(MODEL_SKIP_REASON)("the real model", () => {
   it("cuts a text after 256 tokens, of which two mark its ends", async () => {
     const embedder = await loadEmbedder("minilm");
     const start = "word ".repeat(253);
-    const { vector, isCut } = await embedder.embed(`${start}cat`);
-    expect(isCut).toBe(false);
+    const { vector, isTruncated } = await embedder.embed(`${start}cat`);
+    expect(isTruncated).toBe(false);
     expect((await embedder.embed(`${start}dog`)).vector).not.toEqual(vector);
     for (const count of [1, 100_000])
-      expect(await embedder.embed(`${start}cat${" dog".repeat(count)}`)).toEqual({ vector, isCut: true });
+      expect(await embedder.embed(`${start}cat${" dog".repeat(count)}`)).toEqual({ vector, isTruncated: true });
   });
 });

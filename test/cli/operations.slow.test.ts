@@ -1,6 +1,6 @@
 // Rolling restarts, joining machines and membership changes under faults, and the warnings that they produce.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { type HeadlessRunResult, runScenario } from "../../src/cli/headless.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
@@ -181,7 +181,7 @@ describe("a warning", () => {
     const failAt = (ms: number): object[] => [crash("1s", "m3"), crash(`${ms}ms`, "m4")];
     const times = Array.from({ length: 30 }, (_, step) => 2_000 + 10 * step);
     const critical = times.find((ms) => simulate(3, failAt(ms), options).report.healing?.stalled === 1);
-    const actions = failAt(present(critical, "a time at which the new replica has just become a voter"));
+    const actions = failAt(assertDefined(critical, "a time at which the new replica has just become a voter"));
     expect(simulate(5, actions, options).leftOut).toEqual([
       expect.stringMatching(/^shard A: Healing has stopped .*4 voters, 3 needed, 2 reachable.* m3 or m4/),
     ]);

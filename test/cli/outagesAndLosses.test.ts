@@ -125,7 +125,7 @@ describe("a replica that starts", () => {
           fact: ({ at, fact }) => {
             if (fact.kind === "snapshotInstalled") installedAt = at;
           },
-          sent: ({ from, message, sentAt }) => {
+          onSend: ({ from, message, sentAt }) => {
             if (installedAt > 0 && from === 3 && message.kind === "clientReply" && message.answer.kind === "answered")
               askedAt.push(sentAt);
           },

@@ -1,7 +1,7 @@
 // Retry storms: the figures of the lesson and of the published example, and random runs with faults.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds, toSeconds } from "../../src/base/units.ts";
 import { buildComparedCase, runComparisonTrial } from "../../src/cli/experiments/comparisonMetrics.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
@@ -44,7 +44,7 @@ function record(options: object, until: number): LoadHistory {
   const replay = new Replay(compileInputs(options), datasetByName("colours"), seconds(until));
   const { load } = new DiagramRecorder(replay.run);
   replay.advance();
-  return present(load, "the load").result();
+  return assertDefined(load, "the load").result();
 }
 
 function finalRate({ samples }: LoadHistory, name: "attempts" | "answered", length = 10) {

@@ -49,8 +49,8 @@ describe("lost writes", () => {
     expect(kept).toMatchObject({ holds: false, count: lost });
     expect(kept?.message).toMatch(/^80 acknowledged writes are lost: only r1 and r2 had them\. /);
     expect(compared(scenario)).toMatchObject({ lost, missing });
-    const travelled = { end: scenario.until, fact: 0, branch: 0 };
-    const playback = { runId: 1, playing: false, playbackRate: 1, reachedRate: 1, failure: undefined, travelled };
+    const extent = { end: scenario.until, lastSequence: 0, branch: 0 };
+    const playback = { runId: 1, isPlaying: false, playbackRate: 1, actualRate: 1, failure: undefined, extent };
     const { counters, doomedWrites } = buildFrame(state, playback);
     expect(counters.acknowledgedWritesLost).toBeLessThan(lost);
     expect(counters.acknowledgedWritesLost + doomedWrites).toBe(lost);

@@ -157,7 +157,7 @@ describe("progress", () => {
     const lines: string[] = [];
     let now = 0;
     const progress = new TerminalProgress({ isTTY, write: (line) => lines.push(line) }, () => now);
-    for (; now <= lasts; now += 10) progress.tell(() => `${now}`);
+    for (; now <= lasts; now += 10) progress.update(() => `${now}`);
     progress.end();
     return lines.map((line) => line.replace("\r\u001b[K", "<"));
   };

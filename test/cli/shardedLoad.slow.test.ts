@@ -1,10 +1,10 @@
 // Tests sharded clusters on a fast network, where processing dominates latency and one of six machines crashes.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
-import { between, toMillis } from "../../src/base/units.ts";
+import { assertDefined } from "../../src/base/assert.ts";
+import { timeBetween, toMillis } from "../../src/base/units.ts";
 import { runScenario } from "../../src/cli/headless.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
-import { quantilesOf } from "../../src/model/observers/quantiles.ts";
+import { summarizeLatencies } from "../../src/model/observers/quantiles.ts";
 import { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
@@ -50,17 +50,17 @@ function medianAtPeak(seed: number, routing: string): number {
   const workload = { ...lan.workload, searchesPerSecond: 60, k: 5, maxOpen: 400 };
   const peak = compileTestScenario({ ...lan, seed, workload, shards: { ...lan.shards, routing } });
   const run = new ShardedRun(
-    { ...peak.config, shards: present(peak.config.shards, "shards") },
+    { ...peak.config, shards: assertDefined(peak.config.shards, "shards") },
     datasetByName("products"),
   );
   for (const { at, command } of peak.commands) {
     run.runUntil(at);
     run.command(command);
   }
-  run.sharded.onAnswer = ({ askedAt, endedAt }) => waits.push(toMillis(between(askedAt, endedAt)));
+  run.sharded.onAnswer = ({ askedAt, endedAt }) => waits.push(toMillis(timeBetween(askedAt, endedAt)));
   run.runUntil(peak.until);
   run.hash();
-  return quantilesOf(waits).p50 ?? 0;
+  return summarizeLatencies(waits).p50 ?? 0;
 }
 
 describe("a sharded cluster that loses a machine at peak load", () => {
@@ -71,7 +71,7 @@ describe("a sharded cluster that loses a machine at peak load", () => {
     expect(nearest).toBeLessThan(70);
     expect(leastBusy).toBeLessThan(65);
     expect(random).toBeLessThan(90);
-    expect(next).toBeGreaterThan(1.2 * present(nearest, "a median"));
+    expect(next).toBeGreaterThan(1.2 * assertDefined(nearest, "a median"));
   });
 });
 

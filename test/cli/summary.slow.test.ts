@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { findScenario } from "../../src/cli/findScenario.ts";
 import { runSeeds } from "../../src/cli/runSeeds.ts";
 import { SIM_HELP } from "../../src/cli/simOptions.ts";
@@ -31,7 +31,7 @@ async function summarize(scenario: string | object, seeds?: number) {
   expect(lines.length).toBeLessThanOrEqual(45);
   expect(lines.filter((line) => line.length > TEXT_COLUMNS)).toEqual([]);
   expect(summary).not.toMatch(/undefined|NaN|null|Infinity/);
-  return { ...tried, report: present(tried.reports[0], "a report"), text: summary.replace(/\s+/g, " ") };
+  return { ...tried, report: assertDefined(tried.reports[0], "a report"), text: summary.replace(/\s+/g, " ") };
 }
 
 const lossy = {
@@ -68,7 +68,7 @@ describe("the summary of one run", () => {
     expect(text).toContain("Actions none Data loss No acknowledged write was lost.");
     expect(text).toContain("including the first election. At the end All replicas are up.");
     expect(text).toContain(
-      `Write ${formatQuantity.ms(present(report.latencyMs.client.write.p50 ?? undefined, "p50"))}`,
+      `Write ${formatQuantity.ms(assertDefined(report.latencyMs.client.write.p50 ?? undefined, "p50"))}`,
     );
     expect(text).toMatch(/Held: AcknowledgedWritesKept.* Untested \(no item was read\): ReadYourWrites/);
   });
@@ -87,7 +87,7 @@ describe("the summary of one run", () => {
     if (!found.ok) throw new Error(found.problem);
     // A correct protocol violates no guarantee, so an allowed loss is relabelled as a violation.
     const tried = await summarize(lossy);
-    const loss = present(tried.report.verdicts.AcknowledgedWritesKept, "the verdict");
+    const loss = assertDefined(tried.report.verdicts.AcknowledgedWritesKept, "the verdict");
     const verdicts = { AcknowledgedWritesKept: { ...loss, brokenPromise: true, at: 1.5, message: "Entry 7 is lost." } };
     const text = formatSimSummary("", found.value, { ...tried, exitCode: 1, reports: [{ ...tried.report, verdicts }] });
     expect(text).toContain("VIOLATED: AcknowledgedWritesKept at 1.5 s: Entry 7 is lost.");

@@ -9,7 +9,7 @@ import { createTraceObserver } from "../../src/cli/trace.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Observer } from "../../src/model/observers/combineObservers.ts";
-import { quantilesOf } from "../../src/model/observers/quantiles.ts";
+import { summarizeLatencies } from "../../src/model/observers/quantiles.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
@@ -152,7 +152,7 @@ describe("an action on the leader", () => {
 describe("quantiles", () => {
   it("are exact, by nearest rank", () => {
     const values = Array.from({ length: 1_000 }, (_, at) => 1_000 - at);
-    expect(quantilesOf(values)).toEqual({
+    expect(summarizeLatencies(values)).toEqual({
       count: 1_000,
       mean: 500.5,
       p50: 500,
@@ -164,7 +164,7 @@ describe("quantiles", () => {
   });
 
   it("are null for an empty list", () => {
-    expect(quantilesOf([])).toMatchObject({ count: 0, mean: null, p99: null, max: null });
+    expect(summarizeLatencies([])).toMatchObject({ count: 0, mean: null, p99: null, max: null });
   });
 });
 

@@ -1,7 +1,7 @@
 // Runs each anomaly of the lessons on consistency on its own, with and without its cure, and checks the price that the
 // client reads and the exact set of violated properties.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { parseScenario, run } from "../../src/cli/library.ts";
 import { LESSON_VALIDATION_SEEDS, validateLesson } from "../../src/cli/validateLesson.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";
@@ -78,7 +78,7 @@ function observe({ reader, options }: Setup, seed: number) {
   const checked = checkScenario(file);
   const compiled = checked.ok ? compileScenario(checked.value, { seed }) : checked;
   if (!compiled.ok) throw new Error(compiled.problem);
-  const scene = present(validateLesson(compiled.value, []).plan[0], "the scene that measures the price");
+  const scene = assertDefined(validateLesson(compiled.value, []).plan[0], "the scene that measures the price");
   const violated = Object.entries(run(file).report.verdicts).filter(([, { count }]) => count > 0);
   return {
     price: scene.provided?.[0],

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaIds } from "../../src/base/ids.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
 import { listSettings } from "../../src/data/databases/equivalentSettings.ts";
@@ -35,8 +35,8 @@ function linesOf(name: string, change: Partial<ClusterConfig>) {
   );
   const { Replicas: replicas, Regions: regions, Elections: elections, Failover: failover, "On disk": disk } = rows;
   return {
-    write: present(rows.Write, "writes"),
-    read: present(rows.Read, "reads"),
+    write: assertDefined(rows.Write, "writes"),
+    read: assertDefined(rows.Read, "reads"),
     replicas,
     regions,
     elections,

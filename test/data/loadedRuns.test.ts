@@ -74,9 +74,16 @@ function ownRun(): RunInputs {
 }
 
 function contentOf(inputs: RunInputs): RunContent {
-  const place = { at: seconds(4), events: undefined, hash: undefined };
-  const nothing = { lesson: undefined, panel: undefined, picture: undefined, branch: undefined };
-  return { inputs, place, speed: 1, playing: false, ...nothing, branches: [{ name: "other", inputs, at: seconds(2) }] };
+  const moment = { at: seconds(4), events: undefined, hash: undefined };
+  const nothing = { lesson: undefined, panel: undefined, view: undefined, branch: undefined };
+  return {
+    inputs,
+    moment,
+    speed: 1,
+    isPlaying: false,
+    ...nothing,
+    branches: [{ name: "other", inputs, at: seconds(2) }],
+  };
 }
 
 function hashOf({ config, commands }: RunInputs): string {
@@ -116,7 +123,7 @@ describe("a run of loaded vectors", () => {
     const fragment = linkFragment(contentOf(inputs));
     unloadAllBut([]);
     const asked = readLink(fragment);
-    expect(asked).toMatchObject({ ok: false, fault: "data", wanted: table.data });
+    expect(asked).toMatchObject({ ok: false, fault: "data", missingDataset: table.data });
     if (asked.ok) return;
     expect(asked.problem).toBe("This run uses items.jsonl (9.6 kB). Open the file to continue.");
     registerLoadedTable(table);
@@ -135,7 +142,11 @@ describe("a run of loaded vectors", () => {
       branches: [{ name: "own", inputs: own, at: seconds(2) }],
     });
     unloadAllBut([]);
-    expect(parseRunDocument(text)).toMatchObject({ ok: false, fault: "data", wanted: { digest: table.data.digest } });
+    expect(parseRunDocument(text)).toMatchObject({
+      ok: false,
+      fault: "data",
+      missingDataset: { digest: table.data.digest },
+    });
   });
 
   it("preserves the user's column choices", async () => {
@@ -202,8 +213,8 @@ describe("a file that parses differently than when its run was saved", () => {
     const before = await idsFor({ model: 4 });
     expect(before.ids).toEqual(["0", "1", "2"]);
     expect((await idsFor({})).ids).toEqual(["3", "10", "17"]);
-    expect(await idsFor({ wanted: before.digest })).toEqual(before);
-    expect((await idsFor({ wanted: table.data.digest })).ids).toEqual(["3", "10", "17"]);
+    expect(await idsFor({ expectedDigest: before.digest })).toEqual(before);
+    expect((await idsFor({ expectedDigest: table.data.digest })).ids).toEqual(["3", "10", "17"]);
   });
 
   it("still opens its run, which reports the missing items", () => {
@@ -232,7 +243,7 @@ describe("a scenario written by hand", () => {
     expect(compileScenario(checked.value)).toEqual({
       ok: false,
       problem: "This run uses data/items.jsonl. Open the file to continue.",
-      wanted: { file: "data/items.jsonl" },
+      missingDataset: { file: "data/items.jsonl" },
     });
     const made = compileScenario(withLoadedDataset(checked.value, table.data));
     expect(made.ok && made.value.config.workload.dataset).toEqual(table.data);

@@ -78,7 +78,7 @@ describe.each(["letters", "meaning"] as const)("product positions for the %s emb
     const share = measureNeighbourPreservation(vectors.rows, vectors.dimension, places);
     const told = `${(100 * share).toFixed(1)} % are among the ten nearest on the map`;
     console.info(`By ${embedding}, of the five products nearest to each, ${told}.`);
-    expect(getProductPositions(embedding).kept).toBeCloseTo(share, 2);
+    expect(getProductPositions(embedding).preservedShare).toBeCloseTo(share, 2);
     expect(share).toBeGreaterThan(embedding === "meaning" ? 0.7 : 0.6);
   });
 });

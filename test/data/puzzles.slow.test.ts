@@ -1,7 +1,7 @@
 // Each puzzle has several solutions, and cannot be solved by waiting or by a trick.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { runSeeds } from "../../src/cli/runSeeds.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -32,7 +32,7 @@ function withMoves(name: string, moves: readonly object[]): object {
 
 function played(file: object) {
   const { config, commands, puzzle } = compileTestScenario(file);
-  const rules = present(puzzle, "a puzzle");
+  const rules = assertDefined(puzzle, "a puzzle");
   return { rules, inputs: withSolution({ modelVersion: MODEL_VERSION, config, commands }, rules) };
 }
 
@@ -123,7 +123,7 @@ const TRIED: Readonly<Record<string, { readonly solve: Ways; readonly fail: Ways
 const some = (ways: Ways) => Object.entries(ways).slice(0, caseCount(Object.keys(ways).length, 1));
 
 describe.each(puzzleNames)("the puzzle %s", (name) => {
-  const { solve, fail } = present(TRIED[name], "ways to try");
+  const { solve, fail } = assertDefined(TRIED[name], "ways to try");
 
   it("is solved by its own solution, which needs all its moves, and has two hints and a reason", () => {
     const file = fileOf(name);
@@ -133,7 +133,7 @@ describe.each(puzzleNames)("the puzzle %s", (name) => {
   });
 
   it("is not solved by doing nothing", () => {
-    expect(outcomeOf(withMoves(name, []))).toMatchObject({ isSolved: false, moves: 0, foul: undefined });
+    expect(outcomeOf(withMoves(name, []))).toMatchObject({ isSolved: false, moves: 0, ruleViolation: undefined });
   });
 
   it.each(some(solve))("is also solved by %s", (_, moves) => {
@@ -141,16 +141,16 @@ describe.each(puzzleNames)("the puzzle %s", (name) => {
   });
 
   it.each(some(fail))("is not solved by %s", (_, moves) => {
-    expect(outcomeOf(withMoves(name, moves))).toMatchObject({ isSolved: false, foul: undefined });
+    expect(outcomeOf(withMoves(name, moves))).toMatchObject({ isSolved: false, ruleViolation: undefined });
   });
 });
 
 describe("the judge", () => {
   it("reports how much more time a slow remedy needs", () => {
     const file = withMoves("end-the-storm", [policy("any"), RETRY_BUDGET]);
-    const { isSolved, lateBy } = outcomeOf(file);
+    const { isSolved, extraTimeNeeded } = outcomeOf(file);
     expect(isSolved).toBe(false);
-    const until = played(file).rules.until + present(lateBy, "a late recovery");
+    const until = played(file).rules.until + assertDefined(extraTimeNeeded, "a late recovery");
     expect(outcomeOf({ ...file, until: `${until / 1e6}s` }).isSolved).toBe(true);
   });
 
@@ -168,7 +168,11 @@ describe("the judge", () => {
 
   it("does not count a goal that is reached with too many moves", () => {
     const outcome = outcomeOf(withMoves("one-cut", [kill("r3"), { do: "pause", replica: "r4" }]));
-    expect(outcome).toMatchObject({ isSolved: false, moves: 2, foul: expect.stringContaining("only one move") });
+    expect(outcome).toMatchObject({
+      isSolved: false,
+      moves: 2,
+      ruleViolation: expect.stringContaining("only one move"),
+    });
     expect(outcome.readings.at(-1)?.values[0]).toBeGreaterThan(5);
   });
 

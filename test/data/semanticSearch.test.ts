@@ -1,6 +1,6 @@
 // Measures semantic search quality. In the long suite, it also prints the metrics quoted in the documentation.
 import { beforeAll, describe, expect, it } from "vitest";
-import { assert, present } from "../../src/base/assert.ts";
+import { assert, assertDefined } from "../../src/base/assert.ts";
 import { datasetForWorkload } from "../../src/data/datasets/dataset.ts";
 import { embedProduct, embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import questions from "../../src/data/wordVectors/questions.json" with { type: "json" };
@@ -21,13 +21,13 @@ const NEAR = 5;
 
 function shopBy(embedding: ShopEmbedding | undefined) {
   const products = datasetForWorkload({ dataset: "products", embedding }).items.map(({ id, drafts }) => {
-    const { payload, embedding: vector } = present(drafts[0], id);
+    const { payload, embedding: vector } = assertDefined(drafts[0], id);
     assert(payload.kind === "product", id);
     return { id, vector, payload };
   });
   const names = new Map(products.map(({ id, payload }) => [id, payload.name]));
   const categories = new Map(products.map(({ id, payload }) => [id, payload.category]));
-  const near = (vector: Float32Array) => rankedIds(products, vector).map((id) => present(categories.get(id), id));
+  const near = (vector: Float32Array) => rankedIds(products, vector).map((id) => assertDefined(categories.get(id), id));
 
   /** A product of the fitting category is first, or most of the first five are. */
   const finds = (question: string, category: string) => {
@@ -54,7 +54,7 @@ function shopBy(embedding: ShopEmbedding | undefined) {
     Object.entries(wishes).map(([wish, fitting]) => {
       const asked = embedQuery("products", wish, embedding);
       assert(asked.ok, wish);
-      return rankedIds(products, asked.vector).findIndex((id) => fitting.includes(present(names.get(id), id)));
+      return rankedIds(products, asked.vector).findIndex((id) => fitting.includes(assertDefined(names.get(id), id)));
     });
   return { products, names, answered, sameCategory, ranks };
 }

@@ -1,6 +1,6 @@
 // What-if values are validated for every combination, and `--scenes` reports those that show nothing useful.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { validateLesson } from "../../src/cli/validateLesson.ts";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
@@ -58,7 +58,7 @@ it("round-trips through a lesson file", () => {
 });
 
 it("shows the previous value next to each changed result", () => {
-  const drag = present(lessonNamed("write-meets-read").lesson.scenes[1]?.ask?.drag, "the drag");
+  const drag = assertDefined(lessonNamed("write-meets-read").lesson.scenes[1]?.ask?.drag, "the drag");
   expect(formatWhatIfResult(drag, [3, 10.2, 512], [0, 9.8, 12])).toBe(
     "Shoe found: yes (was no). The write takes 10 ms, the search 512 ms (was 12 ms).",
   );

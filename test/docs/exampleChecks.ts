@@ -76,8 +76,8 @@ export async function checkCommandLine([command, ...args]: readonly string[]): P
   } else {
     const request = readExperimentOptions(args);
     if (request.kind === "merge") return;
-    const { experiment, flags, subject } = request.order;
-    if (isReadersFile(subject)) getExperiment(experiment).tell?.(flags, subject);
+    const { experiment, flags, subject } = request.spec;
+    if (isReadersFile(subject)) getExperiment(experiment).createReporter?.(flags, subject);
     else await getExperiment(experiment).open(flags, subject);
   }
 }

@@ -1,7 +1,7 @@
 // Clusters that are broken must not look sound in any output.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
@@ -30,7 +30,7 @@ async function runCell(id: FailureId, setup: ClusterSetup) {
   const result = resultOf(table, id);
   return {
     ...result,
-    text: formatCell({ id, status: "complete", result }, present(table.columns[0], "a column")),
+    text: formatCell({ id, status: "complete", result }, assertDefined(table.columns[0], "a column")),
     report: buildDrillReport({ table, searches: [], suggestions: [] }),
   };
 }
@@ -58,8 +58,12 @@ describe("the loss of the only disk", () => {
   });
 
   it("counts in the search for a lost write", () => {
-    const { tested } = planColumn({ name: "", setup: ONE_COPY });
-    const shortestLoss = runSequenceTrial({ kind: "sequence", setup: tested, steps: [{ kind: "wipe", member: "r1" }] });
+    const { testedSetup } = planColumn({ name: "", setup: ONE_COPY });
+    const shortestLoss = runSequenceTrial({
+      kind: "sequence",
+      setup: testedSetup,
+      steps: [{ kind: "wipe", member: "r1" }],
+    });
     const clusters = [{ name: "", failures: [], shortestLoss }];
     expect(listExceededLimits({ clusters }, { ...NO_LIMITS, maxLost: 100 }).join()).toContain("initial items");
   });

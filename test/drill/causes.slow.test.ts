@@ -1,6 +1,6 @@
 // The causes of the drill: their phases add up, and the options that they blame do govern the result.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { readOption, withOption } from "../../src/data/scenarios/config/optionPaths.ts";
 import { type BlamedOption, describeCause, explainTrial } from "../../src/drill/causeText.ts";
@@ -126,7 +126,7 @@ function listInnocent(task: FailureTask, trial: FailureTrial, blamed: readonly B
 }
 
 function planColumn(setup: ClusterSetup) {
-  return present(planSetups([setup]).columns[0], "a column");
+  return assertDefined(planSetups([setup]).columns[0], "a column");
 }
 
 describe("causes in random clusters", () => {
@@ -177,7 +177,7 @@ function runCell(setup: ClusterSetup, failure: FailureId) {
   const column = planColumn(setup);
   const tasks = listCellTasks(column, { id: failure, status: "pending" }, 1);
   const trials = tasks.map(runSharedFailureTrial);
-  const [task, trial] = [present(tasks[0], "a task"), present(trials[0], "a run")];
+  const [task, trial] = [assertDefined(tasks[0], "a task"), assertDefined(trials[0], "a run")];
   return { column, task, trial, cause: describeCause(summarizeCell([trials]), column) };
 }
 

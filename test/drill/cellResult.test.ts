@@ -1,11 +1,11 @@
 // A cell summarises runs that differ, and a good run must never hide a bad one.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { hasLoss, summarizeCell } from "../../src/drill/cellResult.ts";
 import type { FailureTrial } from "../../src/drill/drillTypes.ts";
 import { trialsOf } from "./sharedControllerHelpers.ts";
 
-const healthy = present(trialsOf({}, "none")[0], "a run");
+const healthy = assertDefined(trialsOf({}, "none")[0], "a run");
 const losing = (lostWrites: number): FailureTrial => ({ ...healthy, figures: { ...healthy.figures, lostWrites } });
 
 describe("one bad seed among healthy ones", () => {

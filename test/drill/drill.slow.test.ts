@@ -60,7 +60,7 @@ describe("a column", () => {
       const tasks: TrialTask[] = [];
       const run = async (task: TrialTask) => {
         // A task may place the controller's leader, but it keeps its column's other sections.
-        if (task.setup.workload === plan.columns[at]?.tested.workload) tasks.push(task);
+        if (task.setup.workload === plan.columns[at]?.testedSetup.workload) tasks.push(task);
         return sample;
       };
       const table = await runDrill(plan, { run });
@@ -117,7 +117,7 @@ describe("the drill", () => {
     const { longestFault: faultLength, columns } = planSetups([
       { cluster: { mode: "sync" }, shards: { count: 2, machines: 4, healAfter: "15s" } },
     ]);
-    const setup = columns[0]?.tested ?? {};
+    const setup = columns[0]?.testedSetup ?? {};
     const trial = runFailureTrial({ kind: "failure", setup, failure: "leader-crash", seed: 1, faultLength });
     expect(trial).toMatchObject({ recovery: "alone", warning: expect.stringContaining("extended to 30 s") });
     expect(trial.figures.writeOutageSeconds).toBeCloseTo(15, 0);

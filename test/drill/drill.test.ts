@@ -47,7 +47,7 @@ describe("the drill", () => {
     ]);
     expect(longestFault).toBe(seconds(60));
     expect(columns.map(({ faultLength }) => faultLength)).toEqual([10, 60, 10].map(seconds));
-    expect(columns.map(({ tested }) => tested.workload)).toMatchObject([
+    expect(columns.map(({ testedSetup }) => testedSetup.workload)).toMatchObject([
       { writesPerSecond: 5, searchesPerSecond: 2 },
       { writesPerSecond: 12, searchesPerSecond: 2, maxInFlight: 30 },
       { writesPerSecond: 50, searchesPerSecond: 2, clients: 2 },
@@ -63,7 +63,7 @@ describe("the drill", () => {
       "zone-outage",
     ]);
     expect(column?.warnings).toEqual([expect.stringContaining("instead of your vectors")]);
-    expect(column?.tested.workload).not.toHaveProperty("dataset");
+    expect(column?.testedSetup.workload).not.toHaveProperty("dataset");
   });
 
   it("starts no further trial after one has failed", async () => {

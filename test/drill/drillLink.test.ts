@@ -1,6 +1,6 @@
 // Links to a drill reopen the same clusters, and a link that is damaged or invalid says why.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { packFragment } from "../../src/data/link/fragment.ts";
 import { readLink } from "../../src/data/link/link.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../src/drill/drillLink.ts";
@@ -44,7 +44,7 @@ it("finds the recordings of a preset in a link of model 10", () => {
   const read = readDrillLink(
     linkWith({ model: 10, clusters: [{ name: "Old", setup: { cluster: { preset: "qdrant" } } }] }),
   );
-  const setup = present(read.ok ? read.value[0] : undefined, "the cluster").setup;
+  const setup = assertDefined(read.ok ? read.value[0] : undefined, "the cluster").setup;
   expect(findChanges(setup)).toEqual({});
   expect(listRecordedRuns(setup, "leader-crash").length).toBeGreaterThan(0);
 });

@@ -1,7 +1,7 @@
 // The drill's own choices must not appear as failures of the database, nor hide any.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { describeTrial } from "../../src/drill/drillText.ts";
 import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
 import { runSequenceTrial } from "../../src/drill/sequenceTrial.ts";
@@ -10,10 +10,10 @@ import { planSetups } from "../support/drills.ts";
 import { runCell } from "./fairFiguresHelpers.ts";
 
 function crashBoth(setup: ClusterSetup) {
-  const { tested } = present(planSetups([setup]).columns[0], "a column");
+  const { testedSetup } = assertDefined(planSetups([setup]).columns[0], "a column");
   return runSequenceTrial({
     kind: "sequence",
-    setup: tested,
+    setup: testedSetup,
     steps: ["r2", "r1"].map((member) => ({ kind: "crash", member })),
   });
 }

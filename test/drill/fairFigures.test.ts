@@ -17,7 +17,7 @@ describe("the drill's clients", () => {
 
   it("keep the user's own maxInFlight, with a warning", () => {
     const [column] = planSetups([{ workload: { writesPerSecond: 40, maxInFlight: 4 } }]).columns;
-    expect(column?.tested.workload?.maxInFlight).toBe(4);
+    expect(column?.testedSetup.workload?.maxInFlight).toBe(4);
     expect(column?.warnings).toContainEqual(expect.stringContaining("cannot send count as failed"));
   });
 

@@ -1,4 +1,4 @@
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { summarizeCell } from "../../src/drill/cellResult.ts";
 import { summarizeDrill } from "../../src/drill/drillHeadline.ts";
@@ -10,7 +10,7 @@ import { runSharedFailureTrial } from "../support/sharedTrials.ts";
 /** Runs only one cell, of the first setup. */
 export function runCell(id: FailureId, ...setups: readonly ClusterSetup[]) {
   const plan = planSetups(setups);
-  const column = present(plan.columns[0], "a column");
+  const column = assertDefined(plan.columns[0], "a column");
   const result = summarizeCell([listCellTasks(column, { id, status: "pending" }, 1).map(runSharedFailureTrial)]);
   const cell: DrillCell = { id, status: "complete", result };
   return {

@@ -1,7 +1,7 @@
 // Compares the drill with three real nodes of Qdrant 1.18.3. The preset was fitted to these runs, so they are no predictions.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
-import { between, seconds, toSeconds } from "../../src/base/units.ts";
+import { assertDefined } from "../../src/base/assert.ts";
+import { seconds, timeBetween, toSeconds } from "../../src/base/units.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { explainTrial } from "../../src/drill/causeText.ts";
 import { listCellTasks } from "../../src/drill/drillPlan.ts";
@@ -17,7 +17,7 @@ const withCopies = (replicas: number, minInSync: number): ClusterSetup => ({
 const USUAL = withCopies(2, 1);
 const SILENCE_OUTAGES = [8.4, 10.4];
 
-const plan = (setup: ClusterSetup) => present(planSetups([setup]).columns[0], "a column");
+const plan = (setup: ClusterSetup) => assertDefined(planSetups([setup]).columns[0], "a column");
 
 function expectNear(simulated: number, reals: readonly number[]): void {
   for (const real of reals) expect(Math.abs(simulated - real)).toBeLessThanOrEqual(findTolerance(real));
@@ -36,7 +36,7 @@ describe.each([false, true])("fitted: the failed node leads Raft: %s", (leadsRaf
     const task = listCellTasks(plan(setup), { id, status: "pending" }, 1).find(
       ({ leadsController }) => leadsController === leadsRaft,
     );
-    return runFailureTrial({ ...present(task, "a task"), faultLength: seconds(length) });
+    return runFailureTrial({ ...assertDefined(task, "a task"), faultLength: seconds(length) });
   }
 
   it("loses writes in an isolation of 20 s, as with an update_rate_limit of 64", () => {
@@ -71,11 +71,11 @@ describe.each([false, true])("fitted: the failed node leads Raft: %s", (leadsRaf
 
   it("answers wrongly on an isolated node from about 11 s until the repair", () => {
     const { spans, faultAt, repairAt } = run("leader-isolated").searches;
-    const wrong = present(
+    const wrong = assertDefined(
       spans.find(({ state }) => state === "wrong"),
       "wrong answers",
     );
-    expectNear(toSeconds(between(faultAt, wrong.from)), [10, 12]);
+    expectNear(toSeconds(timeBetween(faultAt, wrong.from)), [10, 12]);
     expect(wrong.to).toBeGreaterThanOrEqual(repairAt - seconds(0.5));
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { runScenario } from "../../src/cli/headless.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
 import type { ClusterSetup, LossSearch } from "../../src/drill/drillTypes.ts";
@@ -11,7 +11,7 @@ import { isLongSuite } from "../support/cases.ts";
 import { createReversingRunner, inlineRunner, planSetups } from "../support/drills.ts";
 
 function columnOf(setup: ClusterSetup) {
-  return present(planSetups([setup]).columns[0], "the column");
+  return assertDefined(planSetups([setup]).columns[0], "the column");
 }
 
 describe("the search for the shortest way to lose a write", () => {
@@ -68,7 +68,9 @@ describe("the search for the shortest way to lose a write", () => {
     const states: LossSearch[] = [];
     await findShortestLoss(columnOf({}), false, createReversingRunner(3), (state) => states.push(state), 7);
     expect(states[0]).toEqual(createLossSearch(false));
-    expect(states.map((state) => "level" in state && [state.level.steps, state.level.tried, state.sequences])).toEqual([
+    expect(
+      states.map((state) => "level" in state && [state.level.steps, state.level.triedCount, state.sequences]),
+    ).toEqual([
       [0, 0, 0],
       ...[0, 1, 2, 3, 4, 5].map((tried) => [1, tried, tried]),
       ...[0, 1, 2].map((tried) => [2, tried, 5 + tried]),

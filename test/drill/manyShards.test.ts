@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { checkSetup } from "../../src/drill/clusterSetup.ts";
 import { listCellTasks, planColumn, planDrill } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
@@ -36,7 +36,7 @@ describe("a drill of many shards", () => {
     const shards = { count: 20, machines: 20, by: "nearness" } as const;
     const column = planColumn({ name: "", setup: { cluster: { replicas: 1 }, shards } });
     const [task] = listCellTasks(column, { id: "leader-crash", status: "pending" }, 1);
-    const { recovery, figures } = runFailureTrial(present(task, "a task"));
+    const { recovery, figures } = runFailureTrial(assertDefined(task, "a task"));
     expect(recovery).toBe("afterRepair");
     // Three clients write once a second for 10 s. The last writes can succeed before their timeout.
     expect(figures.failedWrites).toBeGreaterThanOrEqual(3 * 8);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { checkSetup, configOfSetup } from "../../src/drill/clusterSetup.ts";
@@ -11,7 +11,7 @@ import { setupOfConfig } from "../../src/drill/setupOfConfig.ts";
 import { findTolerance } from "../real/scoring/scoringRule.ts";
 import { planSetups } from "../support/drills.ts";
 
-const column = present(
+const column = assertDefined(
   planSetups([{ cluster: { preset: "weaviate", replicas: 1 }, shards: { count: 3, machines: 3 } }]).columns[0],
   "a column",
 );
@@ -23,7 +23,10 @@ const REAL_RUNS = [
 ];
 
 function runTrial(id: FailureId, changes: Partial<FailureTask> = {}): FailureTrial {
-  return runFailureTrial({ ...present(listCellTasks(column, { id, status: "pending" }, 1)[0], "a task"), ...changes });
+  return runFailureTrial({
+    ...assertDefined(listCellTasks(column, { id, status: "pending" }, 1)[0], "a task"),
+    ...changes,
+  });
 }
 
 describe("Weaviate with one copy of three shards", () => {

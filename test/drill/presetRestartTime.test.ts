@@ -12,8 +12,8 @@ it.each([
   [{ preset: "opensearch", restartTime: "2min" }, 120, 16],
   [{ preset: "redis-sentinel" }, 1, 1],
 ] as const)("drills %j with restarts of %i s, and of %i s for a quick one", (cluster, restart, quickRestart) => {
-  const { tested, quickRestartTime } = planColumn({ name: "Ours", setup: { cluster } });
-  expect(restartTimeOf(configOfSetup(tested).cluster)).toBe(seconds(restart));
+  const { testedSetup, quickRestartTime } = planColumn({ name: "Ours", setup: { cluster } });
+  expect(restartTimeOf(configOfSetup(testedSetup).cluster)).toBe(seconds(restart));
   expect(quickRestartTime).toBe(seconds(quickRestart));
 });
 

@@ -1,7 +1,7 @@
 // Presets search as their usual clients do, and the drill reports no damage that only the model has.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTrial } from "../../src/drill/drillTypes.ts";
@@ -15,7 +15,7 @@ import { plan } from "./presetSearchesHelpers.ts";
 const SHARDS = [undefined, { count: 2, machines: 3 }];
 
 function judge(id: FailureId, setup: ClusterSetup, seed = 1): FailureTrial["searches"] {
-  return runSharedFailureTrial(present(listCellTasks(plan(setup), { id, status: "pending" }, seed)[0], "a task"))
+  return runSharedFailureTrial(assertDefined(listCellTasks(plan(setup), { id, status: "pending" }, seed)[0], "a task"))
     .searches;
 }
 

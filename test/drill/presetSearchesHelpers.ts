@@ -1,7 +1,7 @@
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { ClusterSetup, DrillColumn } from "../../src/drill/drillTypes.ts";
 import { planSetups } from "../support/drills.ts";
 
 export function plan(setup: ClusterSetup): DrillColumn {
-  return present(planSetups([setup]).columns[0], "a column");
+  return assertDefined(planSetups([setup]).columns[0], "a column");
 }

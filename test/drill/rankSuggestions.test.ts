@@ -1,6 +1,6 @@
 // The ranking of suggestions, with scripted outages and losses in place of simulated ones.
 import { expect, it } from "vitest";
-import { assert, present } from "../../src/base/assert.ts";
+import { assert, assertDefined } from "../../src/base/assert.ts";
 import { deepEqual } from "../../src/base/equality.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { planColumn } from "../../src/drill/drillPlan.ts";
@@ -13,10 +13,10 @@ import { createReversingRunner } from "../support/drills.ts";
 
 const column = planColumn({ name: "Ours", setup: { cluster: { preset: "patroni-sync" } } });
 const changes = listChanges(column);
-const { tested, faultLength } = column;
+const { testedSetup, faultLength } = column;
 const template = runTrial({
   kind: "failure",
-  setup: tested,
+  setup: testedSetup,
   failure: "leader-crash",
   seed: 1,
   faultLength,
@@ -34,7 +34,7 @@ async function search(script: Script, workers = 1, failure: FailureId = "leader-
   const play = (task: TrialTask): TrialResult => {
     if (task.kind === "stall") return { kind: "stall", seconds: null };
     assert(task.kind === "failure" && template.kind === "failure", "only failures and stalls are run");
-    const title = changes.find(({ plan }) => deepEqual(plan.tested, task.setup))?.title;
+    const title = changes.find(({ plan }) => deepEqual(plan.testedSetup, task.setup))?.title;
     if (title !== undefined && task.failure !== failure) priced.add(title);
     const [writeOutageSeconds, losesIn] = script[title ?? ""] ?? [ORIGINAL_OUTAGE_SECONDS];
     const lostWrites = task.failure === losesIn && task.seed === 2 ? 20 : 0;
@@ -74,5 +74,5 @@ it("lists a change that loses writes last among the changes for all failures", a
       ["leader-pause", safe.found],
     ]),
   );
-  expect(present(sections.at(-1), "the changes").items.map(({ title }) => title)).toEqual([RETRY, LOOP]);
+  expect(assertDefined(sections.at(-1), "the changes").items.map(({ title }) => title)).toEqual([RETRY, LOOP]);
 });

@@ -1,7 +1,7 @@
 // What the ranking promises for any results of the runs.
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { assert, present } from "../../src/base/assert.ts";
+import { assert, assertDefined } from "../../src/base/assert.ts";
 import { summarizeCell } from "../../src/drill/cellResult.ts";
 import { planColumn } from "../../src/drill/drillPlan.ts";
 import type { CellResult, DrillColumn } from "../../src/drill/drillTypes.ts";
@@ -16,7 +16,7 @@ const plan = planColumn({ name: "Ours", setup: {} });
 const asyncPlan = planColumn({ name: "Ours", setup: { cluster: { mode: "async" } } });
 const template = runTrial({
   kind: "failure",
-  setup: plan.tested,
+  setup: plan.testedSetup,
   failure: "leader-crash",
   seed: 1,
   faultLength: plan.faultLength,
@@ -51,7 +51,7 @@ function buildColumn({ outcomes, risk }: Script): DrillColumn {
     cells: ([...FAILURES, "disk-loss"] as const).map((id, at) => ({
       id,
       status: "complete",
-      result: buildResult(present(outcomes[at], "an outcome"), id === "disk-loss" ? risk : "none"),
+      result: buildResult(assertDefined(outcomes[at], "an outcome"), id === "disk-loss" ? risk : "none"),
     })),
   };
 }
@@ -61,13 +61,13 @@ const anySuggestions = fc
   .map(([first, scripts]) => {
     const original = buildColumn({ ...first, risk: "none" });
     return scripts.map((script, at): Suggestion => {
-      const own = buildColumn(script);
+      const ownColumn = buildColumn(script);
       const title = `${script.risk === "none" ? "Safe" : "Risky"} ${at}`;
       return {
-        change: { title, settings: [], replaces: [], caveats: [], plan: own },
+        change: { title, settings: [], replaces: [], caveats: [], plan: ownColumn },
         original,
-        judged: own,
-        own,
+        judgedColumn: ownColumn,
+        ownColumn,
         stalls: [],
       };
     });
@@ -85,7 +85,7 @@ it("never ranks a change that can lose data above one that helps without that ri
       expect(joinTitles([...suggestions, ...displaced])).not.toMatch(/Risky.*Safe/);
       return [failure, { suggestions, tried: [] }] as const;
     });
-    const listed = present(listExplanations(plan, new Map(searches)).at(-1), "the changes").items;
+    const listed = assertDefined(listExplanations(plan, new Map(searches)).at(-1), "the changes").items;
     expect(listed.map(({ title }) => title).join()).not.toMatch(/Risky.*Safe/);
   });
   fc.assert(property, runs);
@@ -100,8 +100,13 @@ it("never raises a change because of its price", () => {
         sortAdvice(all.with(at, one).map((suggestion) => ({ suggestion, failure }))).findIndex(
           ({ suggestion }) => suggestion === one,
         );
-      const { change, original, judged, own } = priced;
-      const unpriced = { change, original: trim(original), judged: trim(judged), own: trim(own) };
+      const { change, original, judgedColumn, ownColumn } = priced;
+      const unpriced = {
+        change,
+        original: trim(original),
+        judgedColumn: trim(judgedColumn),
+        ownColumn: trim(ownColumn),
+      };
       expect(findRank(priced)).toBeGreaterThanOrEqual(findRank(unpriced));
     }
   });

@@ -1,7 +1,7 @@
 // Suggestions for searches: the remedies, their prices, and what counts as neither.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { planColumn } from "../../src/drill/drillPlan.ts";
 import type { CellSearches, ClusterSetup, DrillColumn, Range } from "../../src/drill/drillTypes.ts";
@@ -31,9 +31,9 @@ it("judges a longer refresh interval with the original grace", async () => {
   const original = planColumn({ name: "Ours", setup: {} });
   const plan = planColumn({ name: "Slow", setup: { cluster: { refreshInterval: "10s" } } });
   const change = { title: "", settings: [], replaces: [], caveats: [], plan };
-  const { judged } = await tryChange(original, change, "leader-crash", 1, inlineRunner);
-  expect(findResult(judged, "leader-crash")?.worst.searches.graceSeconds).toBe(2);
-  expect(compareCells(await runCell({}, "leader-crash"), judged, "leader-crash")).toContainEqual({
+  const { judgedColumn } = await tryChange(original, change, "leader-crash", 1, inlineRunner);
+  expect(findResult(judgedColumn, "leader-crash")?.worst.searches.graceSeconds).toBe(2);
+  expect(compareCells(await runCell({}, "leader-crash"), judgedColumn, "leader-crash")).toContainEqual({
     aspect: "wrongUntilRepair",
     gain: -1,
   });
@@ -41,7 +41,10 @@ it("judges a longer refresh interval with the original grace", async () => {
 
 describe("with scripted figures", async () => {
   const failure = "leader-pause";
-  const template = present(findResult(await runCell({ cluster: { preset: "weaviate" } }, failure), failure), "a cell");
+  const template = assertDefined(
+    findResult(await runCell({ cluster: { preset: "weaviate" } }, failure), failure),
+    "a cell",
+  );
   const exactly = (seconds: number): Range => ({ min: seconds, max: seconds });
   const script = (searches: Partial<CellSearches>, cluster: ClusterSetup["cluster"] = {}): DrillColumn => ({
     ...planColumn({ name: "Ours", setup: { cluster: { preset: "weaviate", ...cluster } } }),
@@ -78,8 +81,14 @@ describe("with scripted figures", async () => {
     const untilRepair = (seconds: number, wrongUntilRepair: CellSearches["wrongUntilRepair"] = "any") =>
       script({ wrongSeconds: exactly(seconds), wrongUntilRepair });
     const ending = script({ wrongSeconds: exactly(90), wrongUntilRepair: undefined });
-    const change = { ...present(listChanges(ending)[0], "a change"), cost: undefined };
-    const suggest = (original: DrillColumn, own: DrillColumn) => ({ change, original, judged: own, own, stalls: [] });
+    const change = { ...assertDefined(listChanges(ending)[0], "a change"), cost: undefined };
+    const suggest = (original: DrillColumn, ownColumn: DrillColumn) => ({
+      change,
+      original,
+      judgedColumn: ownColumn,
+      ownColumn,
+      stalls: [],
+    });
     expect(compare(untilRepair(9), untilRepair(90))).toEqual([]);
     expect(compare(untilRepair(9), ending)).toEqual([1, -1]);
     expect(describeGain(suggest(untilRepair(9), ending), failure)[0]).toBe(
@@ -93,9 +102,9 @@ describe("with scripted figures", async () => {
 
   it("a price names permanent damage, but not the wrong answers that only a longer fault adds", () => {
     const original = script(errFor(9));
-    const change = { ...present(listChanges(original)[0], "a change"), cost: undefined };
-    const price = (judged: DrillColumn, own: DrillColumn) =>
-      describePrice({ change, original, judged, own, stalls: [] });
+    const change = { ...assertDefined(listChanges(original)[0], "a change"), cost: undefined };
+    const price = (judgedColumn: DrillColumn, ownColumn: DrillColumn) =>
+      describePrice({ change, original, judgedColumn, ownColumn, stalls: [] });
     const damaged = script(errFor(Number.POSITIVE_INFINITY), NO_REPAIR.cluster);
     expect(price(damaged, damaged)).toContain("Answers stay wrong if a replica freezes.");
     expect(price(original, script(errFor(90)))).toEqual([expect.stringContaining("No price appeared")]);

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
@@ -17,11 +17,11 @@ import { tasksOf, trialsOf } from "./sharedControllerHelpers.ts";
 
 function textOf({ columns: [column] }: DrillTable, id: FailureId): string {
   return formatCell(
-    present(
+    assertDefined(
       column?.cells.find((cell) => cell.id === id),
       "a cell",
     ),
-    present(column, "a column"),
+    assertDefined(column, "a column"),
   );
 }
 

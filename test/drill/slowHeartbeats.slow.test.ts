@@ -39,10 +39,12 @@ describe("slower heartbeats", () => {
   const cases = [1, 2, 3, 4, 5].flatMap((seed) => SETUPS.map((setup) => ({ seed, setup })));
   it.each(cases.slice(0, caseCount(cases.length, 1)))("change no cell: case %#", ({ seed, setup }) => {
     const column = planColumn({ name: "", setup });
-    const cells = column.cells.filter(({ id, status }) => status === "pending" && ignoresHeartbeats(column.tested, id));
+    const cells = column.cells.filter(
+      ({ id, status }) => status === "pending" && ignoresHeartbeats(column.testedSetup, id),
+    );
     expect(cells).toHaveLength(setup.shards?.zones === undefined ? 5 : 6);
     for (const cell of cells.slice(0, caseCount(cells.length, 2))) {
-      const usual = listCellTasks(column, cell, seed).map((task) => ({ ...task, setup: column.tested }));
+      const usual = listCellTasks(column, cell, seed).map((task) => ({ ...task, setup: column.testedSetup }));
       const slow = usual.map((task) => ({ ...task, setup: withSlowHeartbeats(task.setup) }));
       expect(describeCell(column, slow), cell.id).toEqual(describeCell(column, usual));
     }

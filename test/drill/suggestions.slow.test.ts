@@ -1,6 +1,6 @@
 // The drill's suggestions: what they promise, what they refuse to call a gain, and their prices.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
 import { applySweptSettings, expandCombinations } from "../../src/cli/experiments/parameterSweep.ts";
@@ -51,7 +51,7 @@ describe("a suggestion for a random cluster", () => {
         );
         if (!changed.ok) throw new Error(changed.problem);
         const { columns } = await drillSetup(setupOfScenario(changed.value));
-        expect(columns[0]?.cells, set.join(" ")).toEqual(suggestion.own.cells);
+        expect(columns[0]?.cells, set.join(" ")).toEqual(suggestion.ownColumn.cells);
         expect(describeGain(suggestion, failure).length).toBeGreaterThan(0);
         expect(describePrice(suggestion)?.length).toBeGreaterThan(0);
       }
@@ -77,7 +77,7 @@ describe("the changes that are tried", () => {
   ])("give the same cluster on the command line for %s %s", (preset = "", ...sets) => {
     const build = (all: readonly string[]) => {
       const flags = all.flatMap((one) => ["--set", one]);
-      return present(buildDrillClusters(readDrillOptions(["--preset", preset, ...flags]))[0], "a cluster").setup;
+      return assertDefined(buildDrillClusters(readDrillOptions(["--preset", preset, ...flags]))[0], "a cluster").setup;
     };
     const changes = listChanges(plan(build(sets)));
     expect(changes.length).toBeGreaterThanOrEqual(3);
@@ -147,7 +147,10 @@ describe("the gain and the price", () => {
       { set: "target_session_attrs=any" },
       { set: "cluster.replicas=3", price: expect.stringMatching(/one more machine.*lost if the leader is isolated/) },
     ]);
-    const second = await suggest(present(first.search.suggestions[2], "a suggestion").change.plan.setup, "disk-loss");
+    const second = await suggest(
+      assertDefined(first.search.suggestions[2], "a suggestion").change.plan.setup,
+      "disk-loss",
+    );
     expect(second.texts).toContainEqual(
       expect.objectContaining({ set: "synchronous_mode=true", gain: expect.stringContaining("can no longer lose") }),
     );
@@ -168,7 +171,7 @@ describe("the gain and the price", () => {
 
   it("do not count an earlier fault as a gain", async () => {
     const column = plan({ cluster: { preset: "patroni", replicas: 1 } });
-    const change = present(
+    const change = assertDefined(
       listChanges(column).find(({ title }) => title === "Lower loop_wait to 5"),
       "the change",
     );
@@ -207,7 +210,7 @@ it("reports provisional suggestions first, and ends alike in any order of result
   );
   expect(reversed).toEqual(await findSuggestions(column, "leader-isolated", seeds, inlineRunner));
   const first = progress.find(({ suggestions }) => suggestions.length > 0)?.suggestions[0];
-  expect(describePrice(present(first, "a provisional suggestion"))).toBeUndefined();
+  expect(describePrice(assertDefined(first, "a provisional suggestion"))).toBeUndefined();
   expect(reversed.suggestions.map(describePrice)).not.toContain(undefined);
 });
 
@@ -218,5 +221,5 @@ it.each<[ClusterSetup["cluster"], "leader" | "controller", number | null]>([
   [{ preset: "patroni", settings: { failsafe_mode: true } }, "controller", null],
   [{ preset: "etcd", replicas: 1 }, "leader", null],
 ])("finds the shortest harmful stall of %j's %s", (cluster, target, seconds) => {
-  expect(runStallTrial({ kind: "stall", setup: plan({ cluster }).tested, target }).seconds).toBe(seconds);
+  expect(runStallTrial({ kind: "stall", setup: plan({ cluster }).testedSetup, target }).seconds).toBe(seconds);
 });

@@ -1,7 +1,7 @@
 // A stricter write setting comes with a spare replica, and no advice promises what real vector databases do not deliver.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import { presetNamed } from "../../src/data/databases/presets.ts";
 import { planColumn } from "../../src/drill/drillPlan.ts";
@@ -17,7 +17,7 @@ import { suggest } from "../support/suggestions.ts";
 const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
 
 async function listLevelGains(setup: ClusterSetup, level: string, failure: FailureId) {
-  const change = present(
+  const change = assertDefined(
     listChanges(plan(setup)).find(({ title }) => title.endsWith(` ${level}`)),
     "the change of level",
   );

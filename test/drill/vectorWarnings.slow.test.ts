@@ -1,7 +1,7 @@
 // The cells in which real Qdrant and Weaviate do worse, and the agreement that those cells must not promise.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
@@ -36,7 +36,7 @@ function render(table: DrillTable) {
   const report = buildDrillReport(outcome);
   const texts = [formatDrillDetails(outcome), formatDrillMarkdown(table)];
   return {
-    cluster: present(report.clusters[0], "a cluster"),
+    cluster: assertDefined(report.clusters[0], "a cluster"),
     texts: texts.map((text) => text.replace(/\s+/g, " ").replaceAll("\\", "")),
     exceeded: listExceededLimits(report, readDrillOptions(["--max-disagreement", "5min"])),
   };
@@ -71,7 +71,7 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     "warns %j in %s of %j, and only a disagreement exceeds a limit",
     async (cluster, failure, errors) => {
       const table = await drillCell({ cluster, shards }, failure);
-      const warnings = listCellWarnings(present(table.columns[0], "a column"), failure);
+      const warnings = listCellWarnings(assertDefined(table.columns[0], "a column"), failure);
       expect(warnings.map(({ error }) => error)).toEqual(errors);
       for (const { text } of warnings) expect(text).toMatch(/Qdrant 1\.18\.3|Weaviate 1\.39\.0/);
       expect(render(table).exceeded).toHaveLength(Number(errors.includes("agreement")));

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
 import { countNodes } from "../../src/data/scenarios/databases/nodeCount.ts";
 import { configOfSetup } from "../../src/drill/clusterSetup.ts";
@@ -52,7 +52,7 @@ it.each(UNSAFE_BY_DEFAULT)("leads from any %s cluster to its default in one step
       expect(text, label).toMatch(/^This cluster is safer than a default installation/);
       expect(comparison.settings, label).not.toEqual([]);
     }
-    const result = present(applyChange(setup, comparison), label);
+    const result = assertDefined(applyChange(setup, comparison), label);
     expect(compareWithDefaults(result).settings, label).toEqual([]);
     expect(countNodes(configOfSetup(result)), label).toBeGreaterThanOrEqual(countNodes(configOfSetup(setup)));
   }
@@ -62,7 +62,7 @@ it("stops Weaviate's writes until its only voter returns, and proposes three vot
   const setup: ClusterSetup = { cluster: { preset: "weaviate", settings: { RAFT_BOOTSTRAP_EXPECT: 1 } } };
   const table = await drillSetup(setup, 1);
   for (const id of ["leader-crash", "leader-pause", "leader-isolated"] as const) {
-    const { leading, other } = present(resultOf(table, id).byController, "both cases");
+    const { leading, other } = assertDefined(resultOf(table, id).byController, "both cases");
     expect([leading.recovery, other.recovery], id).toEqual(["afterRepair", "alone"]);
   }
   const changes = listChanges(planColumn({ name: "Weaviate", setup }));

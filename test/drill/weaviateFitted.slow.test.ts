@@ -1,6 +1,6 @@
 // The preset's times were fitted to these observations of Weaviate 1.39.0, so agreement is no prediction.
 import { beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
 import type { DrillTable } from "../../src/drill/drillTypes.ts";
 import { findTolerance } from "../real/scoring/scoringRule.ts";
@@ -12,7 +12,7 @@ function expectWithin({ min, max }: { min: number; max: number }, shortest: numb
   expect(max).toBeLessThanOrEqual(longest + findTolerance(longest));
 }
 
-const casesOf = (table: DrillTable, id: FailureId) => present(resultOf(table, id).byController, "both cases");
+const casesOf = (table: DrillTable, id: FailureId) => assertDefined(resultOf(table, id).byController, "both cases");
 
 describe("the fitted drill of Weaviate", () => {
   let table: DrillTable;
@@ -46,8 +46,8 @@ describe("the fitted drill of Weaviate", () => {
   );
 
   it("tells both cases apart", () => {
-    const column = present(table.columns[0], "a column");
-    const cell = present(
+    const column = assertDefined(table.columns[0], "a column");
+    const cell = assertDefined(
       column.cells.find(({ id }) => id === "leader-pause"),
       "a cell",
     );

@@ -1,7 +1,7 @@
 // The verdict counts the worst that is known: recorded outcomes, endless wrong answers and outages between searches.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import type { DrillLimits } from "../../src/cli/drill/drillOptions.ts";
@@ -40,7 +40,7 @@ function run(setup: ClusterSetup, failures: readonly FailureId[], seeds = 1): Pr
 }
 
 function getResult(column: DrillColumn, id: FailureId): CellResult {
-  return present(findResult(column, id), "a result");
+  return assertDefined(findResult(column, id), "a result");
 }
 
 function readHeadline(column: DrillColumn): string {
@@ -125,7 +125,7 @@ describe("a recording", () => {
     { cluster: { preset: "qdrant", settings: { replication_factor: 2, shard_number: 1 } } },
     { cluster: { preset: "qdrant", settings: { shard_number: 1 } }, shards: { machines: 3 } },
     { cluster: { preset: "qdrant", settings: { nodes: 3 } }, shards: { count: 1 } },
-    planColumn({ name: "Ours", setup: QDRANT }).tested,
+    planColumn({ name: "Ours", setup: QDRANT }).testedSetup,
   ])("is found for %j", (setup) => {
     expect(listRecordedRuns(setup, TWO_FAIL)).toEqual(listRecordedRuns(QDRANT, TWO_FAIL));
   });
@@ -158,8 +158,10 @@ describe("a recording", () => {
     const recorded = await run(QDRANT, [TWO_FAIL]);
     const other = await run({ cluster: { preset: "qdrant", restartTime: "2s" } }, [TWO_FAIL]);
     expect(compareCells(recorded, other, TWO_FAIL)).toEqual([]);
-    expect(describeRealEvidence({ original: recorded, own: other }, TWO_FAIL).join()).toMatch(/^No recording shows/);
-    expect(describeRealEvidence({ original: other, own: recorded }, TWO_FAIL).join()).toMatch(
+    expect(describeRealEvidence({ original: recorded, ownColumn: other }, TWO_FAIL).join()).toMatch(
+      /^No recording shows/,
+    );
+    expect(describeRealEvidence({ original: other, ownColumn: recorded }, TWO_FAIL).join()).toMatch(
       /^Even with this change, real servers lost/,
     );
   });

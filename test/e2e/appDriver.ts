@@ -20,12 +20,12 @@ export async function openApp(page: Page): Promise<void> {
 export function createPausedLink(inputs: RunInputs, at: Micros, lesson?: string): string {
   return linkFragment({
     inputs,
-    place: { at, events: undefined, hash: undefined },
+    moment: { at, events: undefined, hash: undefined },
     speed: SLOW_RATE,
-    playing: false,
+    isPlaying: false,
     lesson,
     panel: "search",
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
   });

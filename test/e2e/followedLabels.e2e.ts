@@ -49,12 +49,12 @@ async function openWrite(
 ): Promise<void> {
   const link = linkFragment({
     inputs: compileInputs({ cluster: { ...cluster, replicas }, shards, workload: { clients: 3 }, actions: faults }),
-    place: { at: seconds(2), events: undefined, hash: undefined },
+    moment: { at: seconds(2), events: undefined, hash: undefined },
     speed: SLOW_RATE,
-    playing: false,
+    isPlaying: false,
     lesson: undefined,
     panel: "write",
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
     selected: { followed: "p-001", shard: shards && 0 },

@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
 import { chooseFromMainMenu, disableFullscreen, openPaused, resize } from "./appDriver.ts";
@@ -22,7 +22,7 @@ const TEXTS = ["2", "5", "0", "warm jacket"];
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 function pick<T>(rng: RngState, choices: readonly T[]): T {
-  return present(choices[nextBelow(rng, choices.length)], "a choice");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
 }
 
 function isUsable({ point, isDisabled, leavesPage }: VisibleControl): boolean {
@@ -52,7 +52,7 @@ async function waitForUsableControls(page: Page): Promise<readonly VisibleContro
 
 /** Clicks a control. In a list it then chooses a neighbouring option, and in a field it enters a text. */
 async function operate(page: Page, rng: RngState, { point }: VisibleControl): Promise<void> {
-  const { x, y } = present(point, "a point on the control");
+  const { x, y } = assertDefined(point, "a point on the control");
   const [text, arrow] = [pick(rng, TEXTS), pick(rng, ["ArrowUp", "ArrowDown"])];
   const type = await page.evaluate(
     (at) => {
@@ -113,7 +113,7 @@ async function exportRun(page: Page): Promise<{ readonly path: string; readonly 
   await page.getByRole("button", { name: "File (JSON)" }).click();
   const path = await (await downloading).path();
   await page.keyboard.press("Escape");
-  return { path, hash: present(/Run hash ([0-9a-f]{16})/.exec(text)?.[1], "a run hash") };
+  return { path, hash: assertDefined(/Run hash ([0-9a-f]{16})/.exec(text)?.[1], "a run hash") };
 }
 
 function expectCommandLineHash(path: string, runHash: string): void {

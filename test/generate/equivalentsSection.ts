@@ -1,5 +1,5 @@
 // Renders the part of a database's page that translates Replicascope's settings into the database's own.
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaIds } from "../../src/base/ids.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type EquivalentSetting, listSettings } from "../../src/data/databases/equivalentSettings.ts";
@@ -41,8 +41,9 @@ function buildRows(database: Database): readonly (readonly string[])[] {
   const translate = (change: Partial<ClusterConfig>) =>
     Object.fromEntries(listSettings(database, { cluster: { ...FIVE_REPLICAS, ...change } }));
   const writes = (change: Partial<ClusterConfig>) =>
-    formatSetting(present(translate(change).Write, "a row for writes"));
-  const reads = (change: Partial<ClusterConfig>) => formatSetting(present(translate(change).Read, "a row for reads"));
+    formatSetting(assertDefined(translate(change).Write, "a row for writes"));
+  const reads = (change: Partial<ClusterConfig>) =>
+    formatSetting(assertDefined(translate(change).Read, "a row for reads"));
   const { "On disk": disk, Regions: regions } = translate({});
   const all: readonly (readonly [string, string])[] = [
     ["asynchronous", writes({ mode: "asynchronous" })],

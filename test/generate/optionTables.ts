@@ -43,7 +43,7 @@ export function renderOptionTable(shape: CodecShape): string {
       `\`${name}\``,
       field.facts.type ?? describeType(name, field),
       describeDefault(field),
-      field.facts.about,
+      field.facts.description,
     ]),
   );
 }

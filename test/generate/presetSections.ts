@@ -68,7 +68,7 @@ function renderSettings(database: Database): readonly string[] {
       ["Setting", "Meaning", "Values", "Database’s default", "Sets"],
       rows.map((row) => [
         formatName(row.name, row.prefix),
-        row.about,
+        row.description,
         row.format.accepts,
         row.default === undefined ? "varies" : `\`${row.format.spell?.(row.default) ?? row.default}\``,
         row.options.map((path, at) => `\`${path}\`${at === 0 && row.formula ? ` (${row.formula})` : ""}`).join(", ") ||

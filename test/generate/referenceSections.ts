@@ -49,15 +49,15 @@ function renderOptions(options: CliOptions): string {
       option.value === undefined ? `\`--${name}\`` : `\`--${name} ${option.value}\``,
       describeValue(option.value),
       String(option.default ?? (option.value === undefined ? "off" : "none")),
-      `${capitalize(option.about)}.`,
+      `${capitalize(option.description)}.`,
     ]),
   );
 }
 
-function renderExperiment({ name, about, flags, trials, example }: Experiment): string {
+function renderExperiment({ name, description, flags, trials, example }: Experiment): string {
   return [
     `### ${name}`,
-    `${about} By default, it runs ${trials.toLocaleString("en")} trials of each case.`,
+    `${description} By default, it runs ${trials.toLocaleString("en")} trials of each case.`,
     ...(Object.keys(flags).length === 0 ? [] : [renderOptions(flags)]),
     `\`\`\`sh\nnpx --no-install replicascope experiment ${name} ${example}\n\`\`\``,
   ].join("\n\n");
@@ -90,14 +90,14 @@ function renderGuarantees({ columns, rows, note }: GuaranteeGrid): string {
 function renderSafetyRules(): string {
   const table = formatTable(
     ["Rule", "What happens without it", "Main guarantee", "Also at risk"],
-    VIOLATIONS_WITHOUT_RULE.map(({ rule, how, breaks: [main, ...others] }) => [
+    VIOLATIONS_WITHOUT_RULE.map(({ rule, explanation, violates: [main, ...others] }) => [
       `\`${rule}\``,
-      how,
+      explanation,
       main,
       others.join(", "),
     ]),
   );
-  const temporary = VIOLATIONS_WITHOUT_RULE.filter(({ lasting }) => !lasting).map(({ rule }) => `\`${rule}\``);
+  const temporary = VIOLATIONS_WITHOUT_RULE.filter(({ isPermanent }) => !isPermanent).map(({ rule }) => `\`${rule}\``);
   return `${table}\n\nThe guarantees return when you switch ${formatList(temporary)} back on. Switching off any other rule voids them for the rest of the run.`;
 }
 
@@ -177,7 +177,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
   "docs/reference/compatibility.md": {
     oldSpellings: formatTable(
       ["Name", "Old spelling", "Used in"],
-      Object.entries(ALIASES).map(([name, { old, where }]) => [`\`${name}\``, `\`${old}\``, where]),
+      Object.entries(ALIASES).map(([name, { oldName, where }]) => [`\`${name}\``, `\`${oldName}\``, where]),
     ),
   },
   "docs/reference/safety-rules.md": {

@@ -1,7 +1,7 @@
 // Renders the drill's scores against real clusters, for the manual, the README and the pages in test/real/results.
 
 import { max, median } from "d3";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { capitalize, formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
@@ -152,7 +152,7 @@ function selectCells(group: ExplainedCells, evidence: readonly Evidence[]): read
 
 /** An explanation's anchors belong to the database's page in the manual. */
 function linkToManual(explanation: string, evidence: readonly Evidence[]): string {
-  const page = nameDatabasePage(present(evidence[0], "a cell").preset.database);
+  const page = nameDatabasePage(assertDefined(evidence[0], "a cell").preset.database);
   return explanation.replaceAll("](#", `](../../../docs/databases/${page}#`);
 }
 
@@ -204,7 +204,7 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
   const {
     recording,
     preset: { database },
-  } = present(
+  } = assertDefined(
     cells.find((cell) => cell.recording.name.endsWith("-defaults")),
     "a recording with the default settings",
   );

@@ -1,16 +1,16 @@
 // Tests the comparison worker's API in the calling thread.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
 import { type CompareApi, createCompareApi } from "../../src/host/compareService.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
-import { type ComparedRun, type ComparisonRequest, inEveryMode } from "../../src/model/protocol/comparison.ts";
+import { type ComparedRun, type ComparisonRequest, settingsForEveryMode } from "../../src/model/protocol/comparison.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 
 const order: ComparisonRequest = {
   kind: "settings",
-  columns: inEveryMode(defaultInputs().config.cluster),
+  columns: settingsForEveryMode(defaultInputs().config.cluster),
   inputs: {
     ...defaultInputs(),
     commands: [{ at: seconds(6), command: { kind: "crash", replicaId: replicaId(1) } }],
@@ -28,7 +28,7 @@ async function finished(api: CompareApi): Promise<readonly ComparedRun[]> {
 }
 
 function computed(frame: Frame | undefined): Frame {
-  return present(frame, "a picture of a computed run");
+  return assertDefined(frame, "a picture of a computed run");
 }
 
 /** A clock that ends every time slice immediately. */
@@ -49,7 +49,7 @@ describe("the comparison service", () => {
     const first = await api.advance();
     const second = await api.advance();
     expect(first.result).toBeUndefined();
-    expect(second.share).toBeGreaterThan(first.share);
+    expect(second.fractionDone).toBeGreaterThan(first.fractionDone);
     expect(await finished(api)).toEqual(await finished(createCompareApi(order)));
   });
 
@@ -57,7 +57,7 @@ describe("the comparison service", () => {
     const api = createCompareApi(order);
     const result = await finished(api);
     expect(structuredClone(result)).toEqual(result);
-    const frames = (await api.pictures(seconds(7), { playing: true, rate: 0.05 })).map(computed);
+    const frames = (await api.pictures(seconds(7), { isPlaying: true, rate: 0.05 })).map(computed);
     expect(structuredClone(frames)).toEqual(frames);
     expect(frames.map(({ config }) => config.cluster.mode)).toEqual([
       "asynchronous",
@@ -66,16 +66,21 @@ describe("the comparison service", () => {
       "leaderless",
     ]);
     for (const frame of frames) {
-      expect(frame).toMatchObject({ virtualNow: seconds(7), playing: true, playbackRate: 0.05, failure: undefined });
+      expect(frame).toMatchObject({ virtualNow: seconds(7), isPlaying: true, playbackRate: 0.05, failure: undefined });
       expect(frame.replicas[0]?.alive).toBe(false);
       expect([frame.events, frame.lanes, frame.writes]).toEqual([[], [], []]);
     }
-    const ended = (await api.pictures(order.to, { playing: false, rate: 1 })).map(computed);
+    const ended = (await api.pictures(order.to, { isPlaying: false, rate: 1 })).map(computed);
     expect(ended.map(({ runHash }) => runHash)).toEqual(result.map(({ runHash }) => runHash));
   });
 
   it("handles a span without events", async () => {
     const result = await finished(createCompareApi({ ...order, from: seconds(5), to: micros(seconds(5) + 1) }));
-    expect(present(result[0], "a run").measures).toMatchObject({ acknowledged: 0, lost: 0, writeP50: null, stale: 0 });
+    expect(assertDefined(result[0], "a run").measures).toMatchObject({
+      acknowledged: 0,
+      lost: 0,
+      writeP50: null,
+      stale: 0,
+    });
   });
 });

@@ -89,9 +89,9 @@ async function open(inputs: RunInputs, at: Micros): Promise<HostedSession> {
 
 async function askAll(session: HostedSession, id: string) {
   return {
-    load: await session.ask("load"),
-    backups: await session.ask("backups", CATEGORY),
-    history: await session.ask("itemHistory", id),
+    load: await session.query("load"),
+    backups: await session.query("backups", CATEGORY),
+    history: await session.query("itemHistory", id),
   };
 }
 
@@ -122,7 +122,7 @@ describe.each(Object.entries(CLUSTERS))("diagrams of a cluster with %s", (_, clu
         }
         await (kind === "reopen" ? session.open(first, at) : session.seek(at));
         if (kind === "seekNext") await session.seekNext("commit", micros(at + millis(300)));
-        if (kind === "branch") expect(await session.command(command)).toMatchObject({ taken: true });
+        if (kind === "branch") expect(await session.command(command)).toMatchObject({ isAccepted: true });
         if (kind === "branch" || kind === "play") {
           await askAll(session, id);
           await session.runTo(micros(at + millis(400)));
@@ -228,11 +228,11 @@ it.each([undefined, { from: seconds(1), to: seconds(2), limit: 100 }])(
   "shows a preview's own prices, with the span %j",
   async (span) => {
     const other = compileInputs({ actions: [{ at: "1s", do: "write", id: ITEMS[1], draft: 1 }] });
-    const expected = await (await open(other, seconds(2))).ask("itemCopies", ITEMS[1]);
+    const expected = await (await open(other, seconds(2))).query("itemCopies", ITEMS[1]);
     const session = await open(compileInputs({}), seconds(2));
-    expect(await session.ask("itemCopies", ITEMS[1])).not.toEqual(expected);
+    expect(await session.query("itemCopies", ITEMS[1])).not.toEqual(expected);
     await session.preparePreview("other", other, seconds(2), span);
     await session.showPreview("other");
-    expect(await session.ask("itemCopies", ITEMS[1])).toEqual(expected);
+    expect(await session.query("itemCopies", ITEMS[1])).toEqual(expected);
   },
 );

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import type { FailureTask } from "../../src/drill/drillTypes.ts";
 import { runTrial } from "../../src/drill/runTrial.ts";
@@ -37,7 +37,7 @@ it("ends its workers and rejects running, waiting and later trials when it is cl
 
 it("replaces a worker that fails during a trial, and one that fails while it is idle", async () => {
   const { spy, pool, tasks } = openWatchedPool();
-  const task = present(tasks[0], "a task");
+  const task = assertDefined(tasks[0], "a task");
   await pool.run(task);
   const interrupted = pool.run(task);
   spy.raiseError("drill", "Out of memory.");
@@ -50,7 +50,7 @@ it("replaces a worker that fails during a trial, and one that fails while it is 
 
 it("rejects an aborted trial at once, and ends its worker if the trial is long", async () => {
   const { spy, pool, tasks } = openWatchedPool();
-  const task = present(tasks[0], "a task");
+  const task = assertDefined(tasks[0], "a task");
   const cancel = new AbortController();
   const long = pool.run({ ...task, faultLength: seconds(36_000) }, cancel.signal);
   cancel.abort(new Error("Cancelled."));

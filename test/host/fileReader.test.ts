@@ -19,7 +19,7 @@ function createWorkers(api: Partial<FileReaderApi>) {
     const { port1: port, port2 } = new MessageChannel();
     expose(api, port2);
     onTestFinished(() => port.close());
-    const connection = new RpcConnection<FileReaderApi>(subject, port, () => port.close(), { patience: NO_TIMEOUT });
+    const connection = new RpcConnection<FileReaderApi>(subject, port, () => port.close(), { timeoutMs: NO_TIMEOUT });
     workers.push({ connection, port });
     return connection;
   };
@@ -47,7 +47,7 @@ describe("reading a file in a worker", () => {
     expect(result.norms).toHaveLength(2_200);
     expect(shares.length).toBeGreaterThan(3);
     expect(shares).toEqual(shares.toSorted((a, b) => a - b));
-    expect(worker?.connection.ended).toBeDefined();
+    expect(worker?.connection.endError).toBeDefined();
   });
 
   it("uses and records the columns that the user chose", async () => {
@@ -75,7 +75,7 @@ describe("reading a file in a worker", () => {
     });
     await expect.poll(() => shares).toEqual([0.25]);
     reading.cancel();
-    expect(worker?.connection.ended).toBeDefined();
+    expect(worker?.connection.endError).toBeDefined();
     await report(0.5);
     expect(await reading.result).toEqual({ ok: false, problem: { message: expect.stringContaining("cancelled") } });
     expect(shares).toEqual([0.25]);
@@ -92,7 +92,7 @@ describe("reading a file in a worker", () => {
     expect(await mute.reading.result).toMatchObject({
       problem: { message: expect.stringContaining("a message could not be read") },
     });
-    expect(mute.worker?.connection.ended).toBeDefined();
+    expect(mute.worker?.connection.endError).toBeDefined();
   });
 
   it("explains why a file is no longer readable", async () => {
@@ -128,7 +128,7 @@ describe("embedding in a worker", () => {
     await expect(embedding.embedWithModel("one")).rejects.toThrow("The download failed.");
     await expect(embedding.embedWithModel("two")).rejects.toThrow("No memory.");
     await expect(embedding.embedWithModel("three")).resolves.toHaveProperty("vector");
-    expect(workers.map(({ connection }) => connection.ended?.end)).toEqual(["closed", undefined]);
+    expect(workers.map(({ connection }) => connection.endError?.end)).toEqual(["closed", undefined]);
   });
 
   it("shares one worker until it is cancelled or has been idle", async () => {
@@ -139,12 +139,12 @@ describe("embedding in a worker", () => {
     const pending = embedding.embedWithModel("a long job");
     await embedding.findModelProblem();
     vi.advanceTimersByTime(MODEL_IDLE_TIMEOUT_MS);
-    expect(workers.map(({ connection }) => connection.ended)).toEqual([undefined]);
+    expect(workers.map(({ connection }) => connection.endError)).toEqual([undefined]);
     embedding.cancel();
     await expect(pending).rejects.toThrow("cancelled");
     await embedding.findModelProblem();
     vi.advanceTimersByTime(MODEL_IDLE_TIMEOUT_MS);
-    expect(workers.map(({ connection }) => connection.ended?.end)).toEqual(["closed", "closed"]);
+    expect(workers.map(({ connection }) => connection.endError?.end)).toEqual(["closed", "closed"]);
   });
 
   it("estimates the time left without counting the loading and the first text", () => {
@@ -153,8 +153,8 @@ describe("embedding in a worker", () => {
     const onDone = trackProgress(101, report, () => nowMs);
     nowMs = 5_000;
     for (let done = 1; done <= 21; done += 1, nowMs += 100) onDone(done);
-    expect(report).toHaveBeenNthCalledWith(1, { step: "texts", share: 1 / 101, secondsLeft: undefined });
-    expect(report).toHaveBeenLastCalledWith({ step: "texts", share: 21 / 101, secondsLeft: 8 });
+    expect(report).toHaveBeenNthCalledWith(1, { step: "texts", fraction: 1 / 101, secondsLeft: undefined });
+    expect(report).toHaveBeenLastCalledWith({ step: "texts", fraction: 21 / 101, secondsLeft: 8 });
     expect(report).toHaveBeenCalledTimes(11);
   });
 });

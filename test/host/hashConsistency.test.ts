@@ -67,7 +67,7 @@ describe.each(worlds)("any scenario of $about", (world) => {
       const session = await openPausedSession(inputs, at);
       await session.runTo(END);
       const whole = await sessionToRunContent(session);
-      expect(whole.place.hash).toBe(hash);
+      expect(whole.moment.hash).toBe(hash);
 
       if (userCommand !== undefined) {
         await session.seek(millis(1_000));
@@ -77,10 +77,10 @@ describe.each(worlds)("any scenario of $about", (world) => {
       const content = await sessionToRunContent(session);
       session.close();
       expect(roundTripsExactly(content)).toBe(true);
-      expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.place.hash);
+      expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.moment.hash);
       const shared = contentToShare(content);
-      expect(await hashAfterReopening(contentFromLink(roundTripDocument(shared)))).toBe(content.place.hash);
-      expect(hashOnCommandLine(runToScenarioText(shared, "A run"))).toBe(content.place.hash);
+      expect(await hashAfterReopening(contentFromLink(roundTripDocument(shared)))).toBe(content.moment.hash);
+      expect(hashOnCommandLine(runToScenarioText(shared, "A run"))).toBe(content.moment.hash);
     });
     await fc.assert(run, { numRuns: caseCount(8, 1), endOnFailure: true });
   });

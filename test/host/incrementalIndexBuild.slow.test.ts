@@ -60,13 +60,13 @@ class FreshHost extends InlineHost {
     return this.#counted(() => super.run(...parts));
   }
 
-  override look<Name extends keyof ReplicaQueries>(
+  override query<Name extends keyof ReplicaQueries>(
     id: ReplicaId,
     name: Name,
     ...about: Parameters<ReplicaQueries[Name]>
   ) {
     if (name === "examine") this.examined += 1;
-    const look = () => super.look(id, name, ...about);
+    const look = () => super.query(id, name, ...about);
     return name === "buildIndex" ? look() : this.#counted(look);
   }
 }
@@ -91,9 +91,9 @@ afterEach(() => {
 
 describe("replicas without an index", () => {
   const questions: readonly (readonly [string, (session: HostedSession) => Promise<unknown>])[] = [
-    ["a search", (session) => session.ask("search", query, 5)],
-    ["the report", (session) => session.ask("indexReport")],
-    ["the way of a search", (session) => session.ask("searchPath", replicaId(2), query, 5)],
+    ["a search", (session) => session.query("search", query, 5)],
+    ["the report", (session) => session.query("indexReport")],
+    ["the way of a search", (session) => session.query("searchPath", replicaId(2), query, 5)],
     ["the run going on", (session) => session.runTo(seconds(1.2))],
   ];
   for (const [name, ask] of questions.slice(0, caseCount(4, 1))) {
@@ -123,41 +123,46 @@ describe("replicas without an index", () => {
   it("finish building while paused and report progress", async () => {
     const { session } = await opened(false);
     const seen: IndexProgress[] = [];
-    for (let { indexing } = await session.pull(); indexing !== undefined; { indexing } = await session.pull()) {
-      seen.push(indexing);
+    for (
+      let { indexProgress } = await session.pull();
+      indexProgress !== undefined;
+      { indexProgress } = await session.pull()
+    ) {
+      seen.push(indexProgress);
       await new Promise((resolve) => setTimeout(resolve, 2));
     }
     expect(seen.length).toBeGreaterThan(1);
     expect(seen.every(({ done, total }) => total > 0 && done <= total)).toBe(true);
-    expect((await session.ask("searchPath", replicaId(1), query, 5))?.layers[0]).toBe(ITEMS);
+    expect((await session.query("searchPath", replicaId(1), query, 5))?.layers[0]).toBe(ITEMS);
   });
 
   it("stop building on a switch to exact search, and still replay identically", async () => {
     for (const playing of isLongSuite ? [false, true] : [false]) {
       const { session, host } = await opened(playing);
       // The build may finish quickly, so use the first frame that shows progress.
-      let { indexing } = await session.pull();
-      for (let pulls = 0; indexing === undefined && pulls < 100; pulls += 1) ({ indexing } = await session.pull());
-      expect(indexing).toBeDefined();
-      expect(await session.command({ kind: "setSearchIndex", index: undefined })).toMatchObject({ taken: true });
+      let { indexProgress } = await session.pull();
+      for (let pulls = 0; indexProgress === undefined && pulls < 100; pulls += 1)
+        ({ indexProgress } = await session.pull());
+      expect(indexProgress).toBeDefined();
+      expect(await session.command({ kind: "setSearchIndex", index: undefined })).toMatchObject({ isAccepted: true });
       await session.pause();
       const frame = await session.pull();
-      expect(frame.indexing).toBeUndefined();
+      expect(frame.indexProgress).toBeUndefined();
       expect(frame.config.cluster.searchIndex).toBeUndefined();
       // The replicas have not received the change yet.
-      await session.ask("search", query, 5);
-      const report = await session.ask("indexReport");
+      await session.query("search", query, 5);
+      const report = await session.query("indexReport");
       expect(report.replicas.map(({ index, recall }) => [index, recall])).toEqual(
         report.replicas.map(() => [undefined, 1]),
       );
       expect(isFarBehind({ done: 0, total: host.most }), `asked where it stands, playing ${playing}`).toBe(false);
       await session.runTo(seconds(1.2));
-      expect(await session.ask("searchPath", replicaId(2), query, 5)).toBeUndefined();
+      expect(await session.query("searchPath", replicaId(2), query, 5)).toBeUndefined();
       expect(isFarBehind({ done: 0, total: host.most })).toBe(false);
       const { inputs: kept, at } = await session.inputs();
-      const [hash, again] = [await session.ask("hashNow"), await opened(false, kept)];
+      const [hash, again] = [await session.query("hashNow"), await opened(false, kept)];
       await again.session.open(kept, at);
-      expect(await again.session.ask("hashNow")).toEqual(hash);
+      expect(await again.session.query("hashNow")).toEqual(hash);
     }
   });
 
@@ -166,25 +171,25 @@ describe("replicas without an index", () => {
     const on = { at: seconds(0.5), command: { kind: "setSearchIndex", index } } as const;
     const { session } = await opened(true, { ...inputs, config: plain, commands: [on] });
     let frame = await session.pull();
-    while (frame.indexing === undefined) {
+    while (frame.indexProgress === undefined) {
       await new Promise((resolve) => setTimeout(resolve, 5));
       frame = await session.pull();
     }
-    expect(await session.command({ kind: "setSearchIndex", index: undefined })).toMatchObject({ taken: true });
+    expect(await session.command({ kind: "setSearchIndex", index: undefined })).toMatchObject({ isAccepted: true });
     await session.pause();
     await session.runTo(seconds(0.8));
     const after = await session.pull();
-    expect([after.indexing, after.config.cluster.searchIndex]).toEqual([undefined, undefined]);
+    expect([after.indexProgress, after.config.cluster.searchIndex]).toEqual([undefined, undefined]);
   });
 
   it("are re-evaluated only when their data or index settings change", async () => {
     const { session, host } = await opened(false);
-    const first = await session.ask("indexReport");
-    expect(await session.ask("indexReport")).toEqual(first);
+    const first = await session.query("indexReport");
+    expect(await session.query("indexReport")).toEqual(first);
     expect(host.examined).toBe(3);
     await session.command({ kind: "setSearchIndex", index: { ...index, ef: 1_650 } });
     await session.runTo(seconds(0.5));
-    const { replicas } = await session.ask("indexReport");
+    const { replicas } = await session.query("indexReport");
     expect(host.examined).toBe(6);
     expect(replicas.map(({ recall }) => recall)).toEqual([1, 1, 1]);
   });
@@ -199,7 +204,7 @@ describe("replicas without an index", () => {
     });
     onTestFinished(() => clock.mockRestore());
     let isAnswered = false;
-    const answer = session.ask("search", query, 5).then(() => {
+    const answer = session.query("search", query, 5).then(() => {
       isAnswered = true;
     });
     let pulled = 0;

@@ -1,6 +1,6 @@
 // Tests approximate indexes in a session: determinism, building in advance and recall reports.
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -115,7 +115,7 @@ describe("a run with approximate indexes", () => {
         await session.seek(seconds(8));
         await session.seek(seconds(2));
         await session.runTo(instant);
-        expect(await session.ask("hashNow")).toMatchObject({ runHash });
+        expect(await session.query("hashNow")).toMatchObject({ runHash });
       }
       session.close();
     }
@@ -125,7 +125,7 @@ describe("a run with approximate indexes", () => {
     const timeline = new Timeline(inputs, datasetByName("products"), 400);
     const way = timeline.replayTo(END);
     way.advance(() => {
-      timeline.look(way.run);
+      timeline.checkpointIfDue(way.run);
       return false;
     });
     expect(timeline.size.checkpoints).toBeGreaterThan(4);
@@ -153,9 +153,9 @@ describe("the index report", () => {
 
   it("shows full recall and no index for exact search", async () => {
     const session = await opened(undefined);
-    const { replicas, converged, queries } = await session.ask("indexReport");
+    const { replicas, converged, queries } = await session.query("indexReport");
     expect(replicas.map(({ recall, index }) => [recall, index])).toEqual(Array(3).fill([1, undefined]));
-    expect(converged).toEqual({ replicas: [r1, r2, r3], differing: [] });
+    expect(converged).toEqual({ replicas: [r1, r2, r3], differingQueries: [] });
     expect(queries).toBe(32);
     session.close();
   });
@@ -163,11 +163,11 @@ describe("the index report", () => {
   it("shows a new index at once while the run is paused", async () => {
     const session = await opened(undefined);
     await session.command({ kind: "setSearchIndex", index: NARROW });
-    const { replicas } = await session.ask("indexReport");
-    expect(replicas.map(({ index }) => index?.living)).toEqual([240, 240, 240]);
+    const { replicas } = await session.query("indexReport");
+    expect(replicas.map(({ index }) => index?.liveNodes)).toEqual([240, 240, 240]);
     await session.play();
     await session.command({ kind: "setSearchIndex", index: { ...NARROW, m: 8 } });
-    expect((await session.pull()).playing).toBe(true);
+    expect((await session.pull()).isPlaying).toBe(true);
     session.close();
   });
 
@@ -178,7 +178,7 @@ describe("the index report", () => {
     expect(at).toBe(seconds(3) + 1);
     const replayed = replay(inputs, datasetByName(inputs.config.workload.dataset), at);
     expect((await session.pull()).runHash).toBe(replayed.hash());
-    await session.hold(seconds(9));
+    await session.holdAt(seconds(9));
     await session.command({ kind: "setSearchIndex", index: undefined });
     expect((await session.inputs()).at).toBe(at);
     session.close();
@@ -188,7 +188,7 @@ describe("the index report", () => {
     const session = await opened(undefined);
     await session.command({ kind: "pause", replicaId: r2, lasts: seconds(0.05) });
     await session.command({ kind: "setSearchIndex", index: NARROW });
-    const readSizes = async () => (await session.ask("indexReport")).replicas.map(({ index }) => index?.living);
+    const readSizes = async () => (await session.query("indexReport")).replicas.map(({ index }) => index?.liveNodes);
     expect(await readSizes()).toEqual([240, undefined, 240]);
     await session.runTo(seconds(3.1));
     expect(await readSizes()).toEqual([240, 240, 240]);
@@ -200,10 +200,10 @@ describe("the index report", () => {
     const mean = async (ef: number) => {
       await session.command({ kind: "setSearchIndex", index: { ...NARROW, ef } });
       await session.runTo(micros((await session.pull()).virtualNow + 1_000_000));
-      const { replicas, converged } = await session.ask("indexReport");
-      expect(replicas.every(({ index }) => index?.living === 240 && index.layers[0] === 240)).toBe(true);
+      const { replicas, converged } = await session.query("indexReport");
+      expect(replicas.every(({ index }) => index?.liveNodes === 240 && index.layers[0] === 240)).toBe(true);
       const recall = replicas.reduce((sum, replica) => sum + (replica.recall ?? 0), 0) / 3;
-      return { recall, differing: converged?.differing ?? [] };
+      return { recall, differing: converged?.differingQueries ?? [] };
     };
     const [broad, middle, narrow] = [await mean(240), await mean(40), await mean(10)];
     expect(broad).toEqual({ recall: 1, differing: [] });
@@ -212,7 +212,7 @@ describe("the index report", () => {
     // Repeating a reported query reproduces the disagreement.
     const [question] = narrow.differing;
     expect(question?.payload.kind).toBe("product");
-    const { answers } = await session.ask("search", question?.vector ?? new Float32Array(), 10);
+    const { answers } = await session.query("search", question?.vector ?? new Float32Array(), 10);
     expect(new Set(answers.map(({ neighbours }) => neighbours.map(({ id }) => id).join(" "))).size).toBeGreaterThan(1);
     session.close();
   });
@@ -223,12 +223,12 @@ describe("the index report", () => {
       const session = new HostedSession({ host, datasetByName });
       await session.open({ ...inputs, commands: commands.slice(0, 4) }, seconds(1));
       await session.runTo(seconds(5));
-      const live = [await session.ask("indexReport"), await session.ask("searchPath", r2, query, 7)];
+      const live = [await session.query("indexReport"), await session.query("searchPath", r2, query, 7)];
       await session.seek(seconds(3));
       const held = [
-        await session.ask("indexReport"),
-        await session.ask("searchPath", r1, query, 7),
-        await session.ask("searchPath", r3, query, 7),
+        await session.query("indexReport"),
+        await session.query("searchPath", r1, query, 7),
+        await session.query("searchPath", r3, query, 7),
       ];
       session.close();
       return { live, held };
@@ -244,8 +244,8 @@ describe("the index report", () => {
     const session = await opened({ ...NARROW, replicas: [r2] });
     const query = datasetByName("products").items[7]?.drafts[0]?.embedding;
     if (query === undefined) throw new Error("there is a seventh product");
-    expect(await session.ask("searchPath", r1, query, 5)).toBeUndefined();
-    const path = await session.ask("searchPath", r2, query, 5);
+    expect(await session.query("searchPath", r1, query, 5)).toBeUndefined();
+    const path = await session.query("searchPath", r2, query, 5);
     if (path === undefined) throw new Error("r2 has an index");
     expect(path.layers[0]).toBe(240);
     const layers = path.steps.map(({ layer }) => layer);
@@ -253,10 +253,10 @@ describe("the index report", () => {
     expect(layers[0]).toBe(path.layers.length - 1);
     const upper = path.steps.filter(({ layer }) => layer > 0).map(({ score }) => score);
     expect(upper).toEqual(upper.toSorted((a, b) => a - b));
-    expect(path.looked).toBeGreaterThanOrEqual(path.found.length);
-    expect(path.looked).toBeLessThan(240);
-    const { answers } = await session.ask("search", query, 5);
-    expect(answers[1]?.neighbours.map(({ id }) => id)).toEqual(path.found);
+    expect(path.scoredCount).toBeGreaterThanOrEqual(path.foundIds.length);
+    expect(path.scoredCount).toBeLessThan(240);
+    const { answers } = await session.query("search", query, 5);
+    expect(answers[1]?.neighbours.map(({ id }) => id)).toEqual(path.foundIds);
     session.close();
   });
 });
@@ -288,7 +288,7 @@ describe("a large index", () => {
     const seen: IndexBuildProgress[] = [];
     for (;;) {
       const frame = await session.pull();
-      if (frame.indexing !== undefined) seen.push(frame.indexing);
+      if (frame.indexProgress !== undefined) seen.push(frame.indexProgress);
       if (found(frame)) return seen;
       await new Promise((resolve) => setTimeout(resolve, 0));
     }
@@ -306,21 +306,21 @@ describe("a large index", () => {
   it("is built before its command applies, and cancelling changes nothing", async () => {
     const session = await opened();
     await session.pause();
-    const before = await session.ask("hashNow");
+    const before = await session.query("hashNow");
     const givenUp = session.command({ kind: "setSearchIndex", index });
-    await pullUntil(session, ({ indexing }) => (indexing?.done ?? 0) > 0);
+    await pullUntil(session, ({ indexProgress: indexing }) => (indexing?.done ?? 0) > 0);
     await session.cancelOpening();
-    expect(await givenUp).toMatchObject({ taken: false, problem: { field: "index" } });
+    expect(await givenUp).toMatchObject({ isAccepted: false, problem: { field: "index" } });
     const frame = await session.pull();
-    expect(frame.indexing).toBeUndefined();
+    expect(frame.indexProgress).toBeUndefined();
     expect(frame.config.cluster).not.toHaveProperty("searchIndex");
-    expect(await session.ask("hashNow")).toEqual(before);
+    expect(await session.query("hashNow")).toEqual(before);
 
     await session.play();
     const taken = session.command({ kind: "setSearchIndex", index });
     const { virtualNow } = await session.pull();
     const seen = await pullUntil(session, ({ config: { cluster } }) => cluster.searchIndex !== undefined);
-    expect(await taken).toMatchObject({ taken: true });
+    expect(await taken).toMatchObject({ isAccepted: true });
     const { at: instant } = (await session.inputs()).inputs.commands[0] ?? { at: undefined };
     expect(instant).toBeGreaterThanOrEqual(virtualNow);
     expectGrowing(seen, 4_400, true);
@@ -338,11 +338,11 @@ describe("a large index", () => {
     const opening = session.open({ ...inputs, commands: all }, seconds(1.5));
     const waiting = await pullUntil(
       session,
-      ({ opening: under, indexing }) => under !== undefined && indexing !== undefined,
+      ({ loadProgress: under, indexProgress: indexing }) => under !== undefined && indexing !== undefined,
     );
     expect(waiting[0]?.canCancel).toBe(true);
     expect(await session.command({ kind: "setSearchIndex", index })).toMatchObject({
-      taken: false,
+      isAccepted: false,
       problem: { field: "run" },
     });
     await opening;
@@ -359,7 +359,7 @@ describe("a large index", () => {
       run.command(command);
     }
     run.runUntil(seconds(3));
-    expect(await session.ask("hashNow")).toMatchObject({ runHash: run.hash() });
+    expect(await session.query("hashNow")).toMatchObject({ runHash: run.hash() });
 
     // Seeking reuses the index.
     for (const second of [1.2, 2.6, 1.8]) {
@@ -377,7 +377,7 @@ describe("a thread with replicas of several shards", () => {
     dropOtherGraphs([]);
     const cluster = { ...defaultRun(1).cluster, searchIndex: NARROW };
     const run = new ShardedRun(shardedTestConfig(1, { count: 2 }, { cluster }), tinyDataset);
-    const copies = run.shards.map(({ replicas }) => present(replicas.get(r1), "a copy"));
+    const copies = run.shards.map(({ replicas }) => assertDefined(replicas.get(r1), "a copy"));
     const hosts = copies.map(() => new PortHost(new ChannelProvider()));
     onTestFinished(() => {
       for (const host of hosts) host.close();
@@ -385,7 +385,7 @@ describe("a thread with replicas of several shards", () => {
     for (const round of [1, 2]) {
       for (const [at, copy] of copies.entries()) {
         await hosts[at]?.load(copy);
-        if (round === 1) await hosts[at]?.look(r1, "buildIndex", { budget: 1_000, ahead: undefined });
+        if (round === 1) await hosts[at]?.query(r1, "buildIndex", { budget: 1_000, upcomingIndex: undefined });
       }
       expect(graphsInMemory().count).toBe(2);
     }
@@ -395,7 +395,7 @@ describe("a thread with replicas of several shards", () => {
     dropOtherGraphs([]);
     const cluster = { ...defaultRun(1).cluster, searchIndex: NARROW };
     const run = new ShardedRun(shardedTestConfig(1, { count: 12 }, { cluster }), datasetByName("products"));
-    const copies = run.shards.map(({ replicas }) => present(replicas.get(r1), "a copy"));
+    const copies = run.shards.map(({ replicas }) => assertDefined(replicas.get(r1), "a copy"));
     for (const copy of copies) advanceIndex(copy, Number.POSITIVE_INFINITY);
     for (const copy of copies) {
       const { done, total } = indexProgress(copy);

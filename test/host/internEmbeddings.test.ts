@@ -1,6 +1,6 @@
 // Tests the deduplication of embeddings received from another thread.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
@@ -25,11 +25,11 @@ describe("internEmbeddings", () => {
     for (const [id, { embedding }] of first.store.items) {
       expect(embedding).toBe(second.store.items.get(id)?.embedding);
     }
-    const written = present(
+    const written = assertDefined(
       first.log.entries.find(({ operation }) => operation.kind === "put"),
       "a put",
     );
-    const again = present(second.log.entries[written.index - 1], "the same entry");
+    const again = assertDefined(second.log.entries[written.index - 1], "the same entry");
     expect(written.operation).toHaveProperty("embedding");
     if (written.operation.kind === "put" && again.operation.kind === "put") {
       expect(written.operation.embedding).toBe(again.operation.embedding);

@@ -1,6 +1,6 @@
 // Tests that what a frame says about a followed item depends only on the run and the moment.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -14,7 +14,7 @@ const QUORUM = { cluster: { replicas: 3, mode: "quorum", leader: "r1" } };
 
 /** Traces the run again without any checkpoint, in the smallest slices. */
 async function traceAfresh({ session, store, item }: ItemWalk) {
-  const { inputs, at, events } = await session.ask("progress");
+  const { inputs, at, events } = await session.query("progress");
   const dataset = datasetByName(inputs.config.workload.dataset);
   const moment = { at, events, hash: store.getState().runHash };
   expect(replay(inputs, dataset, moment).hash()).toBe(moment.hash);
@@ -37,7 +37,7 @@ describe("a followed item", () => {
     expect(await traceAfresh(walk)).toEqual(walk.item);
     await walk.session.seek(seconds(busySeconds + 1));
     // A timeline takes a checkpoint every 5,000 events.
-    expect((await walk.session.ask("progress")).events).toBeGreaterThan(5_000);
+    expect((await walk.session.query("progress")).events).toBeGreaterThan(5_000);
     await walk.give({ kind: "restart", replicaId: replicaId(3) });
     await walk.read(3);
     await walk.step();
@@ -58,7 +58,7 @@ describe("a followed item", () => {
   it("does not step past a lesson's hold", async () => {
     const walk = await startWalk(QUORUM);
     await walk.write(1, 10);
-    await walk.session.hold(millis(2_001));
+    await walk.session.holdAt(millis(2_001));
     expect([await walk.step(), await walk.step(), walk.item.isAtEnd]).toEqual([true, false, undefined]);
   });
 
@@ -69,7 +69,7 @@ describe("a followed item", () => {
     await walk.wait(500);
     await walk.session.preparePreview("without", inputs, millis(2_500));
     await walk.session.showPreview("without");
-    expect((await walk.session.pull(PRODUCT)).followed?.operations).toEqual([]);
+    expect((await walk.session.pull(PRODUCT)).followedItem?.operations).toEqual([]);
   });
 
   it("reaches a new replica, and leaves a removed one out", async () => {
@@ -91,7 +91,7 @@ describe("a followed item", () => {
 
   it("finds the shard of a new product", async () => {
     const scenario = { cluster: { replicas: 3 }, shards: { count: 4, machines: 4 } };
-    const { payload, embedding } = present((await startWalk(scenario)).item.latest, "a product");
+    const { payload, embedding } = assertDefined((await startWalk(scenario)).item.latest, "a product");
     const walk = await startWalk(scenario, "my-1");
     expect(walk.item.copies.flatMap(({ applied }) => applied)).toEqual([]);
     await walk.give({

@@ -25,7 +25,7 @@ async function open(cluster: object, actions: readonly object[], at = seconds(4)
 }
 
 async function listOutcomes(session: HostedSession) {
-  return (await session.ask("itemHistory", TENT)).operations.map(({ kind, outcome }) => `${kind} ${outcome}`);
+  return (await session.query("itemHistory", TENT)).operations.map(({ kind, outcome }) => `${kind} ${outcome}`);
 }
 
 describe("a product's history", () => {
@@ -37,9 +37,9 @@ describe("a product's history", () => {
     await session.seek(millis(1_100));
     await session.command({ kind: "read", client: clientId(2), id: TENT });
     await session.runTo(seconds(4));
-    const hash = await session.ask("hashNow");
+    const hash = await session.query("hashNow");
     expect((await listOutcomes(session))[1]).toBe("read ok");
-    expect(await session.ask("hashNow")).toEqual(hash);
+    expect(await session.query("hashNow")).toEqual(hash);
   });
 
   describe("after a lost reply and another client's write", () => {
@@ -56,7 +56,7 @@ describe("a product's history", () => {
       ["the same id", { do: "retry", request: 1 }, 1, "linearizable"],
       ["a new id", { ...newId, retryOf: 1 }, 2, "conflict"],
     ])("counts a retry with %s as part of its write", async (_, retry, request, kind) => {
-      const history = await (await open({ leader: "r1" }, listActions(retry))).ask("itemHistory", TENT);
+      const history = await (await open({ leader: "r1" }, listActions(retry))).query("itemHistory", TENT);
       expect(history).toMatchObject({ total: 4, solution: { kind } });
       expect(history.operations[0]).toMatchObject({
         outcome: "ok",
@@ -70,7 +70,7 @@ describe("a product's history", () => {
       ["names no earlier write", { ...newId, retryOf: 9 }],
     ])("keeps a write apart that %s", async (_, write) => {
       const session = await open({ leader: "r1" }, listActions(write));
-      expect(await session.ask("itemHistory", TENT)).toMatchObject({ total: 5, solution: { kind: "linearizable" } });
+      expect(await session.query("itemHistory", TENT)).toMatchObject({ total: 5, solution: { kind: "linearizable" } });
     });
   });
 
@@ -85,7 +85,7 @@ describe("a product's history", () => {
       { at: "1100ms", do: "read", client: "c2", id: TENT, to: "r1" },
       { at: "1100ms", do: "read", client: "c3", id: TENT, to: "r3" },
     ]);
-    expect(await session.ask("itemHistory", TENT)).toMatchObject({
+    expect(await session.query("itemHistory", TENT)).toMatchObject({
       values: [{ priceCents: 28_900 }, undefined],
       solution: { kind: "conflict", conflict: [0, 2] },
     });
@@ -126,7 +126,7 @@ describe("a product's history", () => {
       { at: "1990ms", do: "cut", from: "r3", to: "r2" },
       { at: "2s", do: "read", client: "c3", id: TENT, to: "r3" },
     ]);
-    const { operations } = await session.ask("itemHistory", TENT);
+    const { operations } = await session.query("itemHistory", TENT);
     expect(operations.map(({ answeredBy }) => answeredBy)).toEqual(expected);
   });
 
@@ -136,7 +136,7 @@ describe("a product's history", () => {
       { at: "1s", do: "delete", id: TENT },
       { at: "2s", do: "crash", replica: "r2" },
     ]);
-    expect(await session.ask("itemCopies", TENT)).toMatchObject([
+    expect(await session.query("itemCopies", TENT)).toMatchObject([
       { replicaId: 1, payload: undefined },
       { replicaId: 3, payload: { priceCents: 28_900 } },
     ]);
@@ -144,7 +144,7 @@ describe("a product's history", () => {
 
   it("stops recording at its limit", async () => {
     const session = await open({ leader: "r1" }, [{ at: "1s", do: "read", id: TENT, every: "5ms", times: 550 }]);
-    expect(await session.ask("itemHistory", TENT)).toMatchObject({
+    expect(await session.query("itemHistory", TENT)).toMatchObject({
       total: MAX_RECORDED_OPERATIONS,
       solution: { kind: "linearizable" },
     });

@@ -1,7 +1,7 @@
 // The SIMD and scalar kernels must be bit-identical, or run hashes would depend on the kernel.
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { compileSimdKernel, FALLBACK_NOTICE, installFastestKernel } from "../../src/host/kernel.ts";
 import { KERNEL_CODE } from "../../src/host/kernelCode.ts";
 import type { Embedding, Item } from "../../src/model/protocol/item.ts";
@@ -14,7 +14,7 @@ import { expectSameBits, expectSameBitsOfManyRows, expectSameDotsOfAnyShape, sim
 import { computeReferenceHashes, referenceRuns } from "./referenceRuns.ts";
 
 const pool = embeddings(9, 33, 40);
-const first = itemWith("first", present(pool[0], "a vector of the pool"));
+const first = itemWith("first", assertDefined(pool[0], "a vector of the pool"));
 
 afterEach(() => installKernels(scalarKernel));
 
@@ -71,7 +71,7 @@ describe("the SIMD kernel", () => {
   });
 
   it("agrees after any inserts, updates and deletes, while its memory grows", () => {
-    const vector = fc.nat(pool.length - 1).map((at) => present(pool[at], "a vector of the pool"));
+    const vector = fc.nat(pool.length - 1).map((at) => assertDefined(pool[at], "a vector of the pool"));
     const change = fc.record({ id: fc.integer({ min: 0, max: 600 }), vector, put: fc.boolean() });
     const changes = fc.array(change, { maxLength: 800, size: "max" });
     fc.assert(
@@ -111,7 +111,7 @@ describe("an engine that refuses another memory", () => {
     vi.spyOn(WebAssembly, "Instance").mockImplementation(function refuse() {
       throw new RangeError("Out of memory");
     });
-    const matrix = new ItemMatrix(present(compileSimdKernel(), "SIMD in this engine")(), [first]);
+    const matrix = new ItemMatrix(assertDefined(compileSimdKernel(), "SIMD in this engine")(), [first]);
     expect(matrix.nearest(first.embedding, 1)).toMatchObject([{ item: first }]);
     expect(warn.mock.calls).toEqual([[`${FALLBACK_NOTICE}: Out of memory`]]);
   });

@@ -1,13 +1,13 @@
 /** Assertions that compare the SIMD and scalar kernels, shared by the Node and browser tests. */
 import { expect } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { nextFraction, rngStream, Stream } from "../../src/base/rng.ts";
 import { compileSimdKernel } from "../../src/host/kernel.ts";
 import { scalarKernel } from "../../src/model/vector/dotProductKernel.ts";
 import { ItemMatrix } from "../../src/model/vector/matrix.ts";
 import { embeddings, itemWith } from "../support/vectors.ts";
 
-export const simdKernel = present(compileSimdKernel(), "SIMD in this engine");
+export const simdKernel = assertDefined(compileSimdKernel(), "SIMD in this engine");
 
 /** Asserts bit-identical scores for `size` random vectors. */
 export function expectSameBits(seed: number, dimension: number, size: number): void {
@@ -16,7 +16,7 @@ export function expectSameBits(seed: number, dimension: number, size: number): v
   const [scalar, simd] = [scalarKernel(), simdKernel()].map((kernel) =>
     Float32Array.from(
       new ItemMatrix(kernel, items)
-        .nearest(present(query, "a query"), size)
+        .nearest(assertDefined(query, "a query"), size)
         .sort((a, b) => (a.item.id < b.item.id ? -1 : 1))
         .map(({ score }) => score),
     ),

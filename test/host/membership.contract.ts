@@ -3,8 +3,8 @@
  * branching.
  */
 import { expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
-import { after, micros, seconds, ZERO } from "../../src/base/units.ts";
+import { assertDefined } from "../../src/base/assert.ts";
+import { addTime, micros, seconds, ZERO } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replication/replicaContents.ts";
 import { randomMembershipConfig, runMembershipFuzz } from "../support/membershipFuzzer.ts";
@@ -21,7 +21,7 @@ export function testMembershipChanges(
     async (seed) => {
       const { commands } = runMembershipFuzz(seed, 8).run.state;
       const inputs = { modelVersion: MODEL_VERSION, config: randomMembershipConfig(seed), commands };
-      const end = after(present(commands.at(-2), "the last repair").at, seconds(0.5));
+      const end = addTime(assertDefined(commands.at(-2), "the last repair").at, seconds(0.5));
       const middle = micros(Math.floor(end / 2));
       const [there, atEnd] = computeReferenceHashes({ name: "changes", inputs, comparedAt: [middle, end] }, "event");
       const subject = await create({ lookahead: true });
@@ -30,14 +30,14 @@ export function testMembershipChanges(
       await session.pause();
       await session.open(inputs, ZERO);
       await session.runTo(end);
-      expect(await session.ask("hashNow")).toEqual(atEnd);
+      expect(await session.query("hashNow")).toEqual(atEnd);
       const { replicas, failure } = await session.pull();
       expect([failure, subject.machines()]).toEqual([undefined, replicas.filter(({ alive }) => alive).length]);
-      await session.ask("holdings", INITIAL_HOLDINGS_CURSOR);
+      await session.query("holdings", INITIAL_HOLDINGS_CURSOR);
       await session.seek(middle);
-      expect(await session.ask("hashNow")).toEqual(there);
-      expect(await session.command({ kind: "addReplica" })).toMatchObject({ taken: true });
-      await session.runTo(after(middle, seconds(0.4)));
+      expect(await session.query("hashNow")).toEqual(there);
+      expect(await session.command({ kind: "addReplica" })).toMatchObject({ isAccepted: true });
+      await session.runTo(addTime(middle, seconds(0.4)));
       await expectReplayable(session);
     },
   );

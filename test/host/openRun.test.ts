@@ -1,6 +1,6 @@
 // Tests opening a run: progress, cancellation, races and opening at a specific event.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientIds, replicaId } from "../../src/base/ids.ts";
 import { micros, seconds, ZERO } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -35,24 +35,27 @@ describe("a slow open", () => {
     await session.play();
     const opened = session.open(busy, FAR);
     const first = await session.pull();
-    expect(first.opening).toMatchObject({ end: FAR });
-    const second = await pullUntil(session, ({ opening }) => (opening?.reached ?? 0) > (first.opening?.reached ?? 0));
-    expect(second).toMatchObject({ runId: first.runId, virtualNow: first.virtualNow, playing: false });
+    expect(first.loadProgress).toMatchObject({ end: FAR });
+    const second = await pullUntil(
+      session,
+      ({ loadProgress }) => (loadProgress?.reachedAt ?? 0) > (first.loadProgress?.reachedAt ?? 0),
+    );
+    expect(second).toMatchObject({ runId: first.runId, virtualNow: first.virtualNow, isPlaying: false });
     await session.cancelOpening();
     expect(await opened).toBe(false);
   });
 
   it("leaves the current run intact when cancelled", async () => {
     const session = await aSession();
-    const before = await session.ask("hashNow");
+    const before = await session.query("hashNow");
     const opened = session.open(busy, FAR);
-    expect((await session.pull()).opening).toBeDefined();
-    expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ taken: false });
+    expect((await session.pull()).loadProgress).toBeDefined();
+    expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ isAccepted: false });
     await session.cancelOpening();
     expect(await opened).toBe(false);
-    expect(await session.pull()).toMatchObject({ opening: undefined, failure: undefined });
-    expect(await session.ask("hashNow")).toEqual(before);
-    expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ taken: true });
+    expect(await session.pull()).toMatchObject({ loadProgress: undefined, failure: undefined });
+    expect(await session.query("hashNow")).toEqual(before);
+    expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ isAccepted: true });
   });
 
   it("is superseded by a later open", async () => {
@@ -61,7 +64,7 @@ describe("a slow open", () => {
     const second = session.open(busy, seconds(7));
     expect(await second).toBe(true);
     expect(await first).toBe(false);
-    expect(await session.pull()).toMatchObject({ virtualNow: seconds(7), opening: undefined });
+    expect(await session.pull()).toMatchObject({ virtualNow: seconds(7), loadProgress: undefined });
   });
 
   it("does nothing if the session closes first", async () => {
@@ -75,7 +78,7 @@ describe("a slow open", () => {
     const session = await aSession();
     const at = seconds(caseCount(900, 20));
     expect(await session.open(busy, at)).toBe(true);
-    const { runHash } = await session.ask("hashNow");
+    const { runHash } = await session.query("hashNow");
     expect(runHash).toBe(replay(busy, datasetByName("products"), at).hash());
   });
 });
@@ -136,20 +139,24 @@ describe("a run opened right after one event", () => {
     const session = await aSession();
     await session.open(inputs, seconds(12));
     const live = await session.pull();
-    const liveHash = await session.ask("hashNow");
-    const verdict = present(
+    const liveHash = await session.query("hashNow");
+    const verdict = assertDefined(
       live.verdicts.find(({ count }) => count > 0),
       "a verdict that broke",
     );
-    const moment = { shard: 0, at: present(verdict.at, "when"), sequence: present(verdict.sequence, "which fact") };
+    const moment = {
+      shard: 0,
+      at: assertDefined(verdict.at, "when"),
+      sequence: assertDefined(verdict.sequence, "which fact"),
+    };
     expect(await session.open(inputs, moment)).toBe(true);
     const shown = await session.pull();
-    expect(shown).toMatchObject({ virtualNow: verdict.at, playing: false });
+    expect(shown).toMatchObject({ virtualNow: verdict.at, isPlaying: false });
     expect(shown.runHash).toBe(replay(inputs, datasetByName("products"), moment).hash());
     expect(shown.verdicts.find(({ name }) => name === verdict.name)).toMatchObject({ at: verdict.at, count: 1 });
     expect((await session.inputs()).inputs).toEqual(inputs);
     await session.runTo(seconds(12));
-    expect(await session.ask("hashNow")).toEqual(liveHash);
+    expect(await session.query("hashNow")).toEqual(liveHash);
     expect(micros(liveHash.at)).toBe(seconds(12));
   });
 });

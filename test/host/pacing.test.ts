@@ -1,6 +1,6 @@
 // Tests a session's playback against a manual clock.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { after, millis, seconds } from "../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import type { RealClock } from "../../src/host/realClock.ts";
@@ -50,7 +50,7 @@ describe("a playing session", () => {
     const { clock, session } = await aSession();
     for (const elapsed of [16, 33, 50]) {
       clock.milliseconds = 1_000 + elapsed;
-      expect((await session.pull()).virtualNow).toBe(after(FIRST_RUN_START_TIME, millis(elapsed)));
+      expect((await session.pull()).virtualNow).toBe(addTime(FIRST_RUN_START_TIME, millis(elapsed)));
     }
   });
 
@@ -63,13 +63,13 @@ describe("a playing session", () => {
       await Promise.resolve();
     }
     await session.pause();
-    expect((await session.pull()).virtualNow).toBeGreaterThan(after(FIRST_RUN_START_TIME, millis(150)));
+    expect((await session.pull()).virtualNow).toBeGreaterThan(addTime(FIRST_RUN_START_TIME, millis(150)));
   });
 
   it("does not jump after a frozen hour", async () => {
     const { clock, session } = await aSession();
     clock.milliseconds += 3_600_000;
-    expect((await session.pull()).virtualNow).toBe(after(FIRST_RUN_START_TIME, millis(100)));
+    expect((await session.pull()).virtualNow).toBe(addTime(FIRST_RUN_START_TIME, millis(100)));
   });
 
   it("moves to another speed without a jump, in both directions", async () => {
@@ -79,7 +79,7 @@ describe("a playing session", () => {
     clock.milliseconds += 20;
     await session.setPlaybackRate(0.05);
     clock.milliseconds += 20;
-    expect((await session.pull()).virtualNow).toBe(after(virtualNow, millis(1)));
+    expect((await session.pull()).virtualNow).toBe(addTime(virtualNow, millis(1)));
   });
 
   it("stays paused when reopened, and eventually has no pending timers", async () => {
@@ -96,10 +96,10 @@ describe("a playing session", () => {
     expect(clock.waiting).toBe(0);
     await session.open(defaultInputs(), seconds(6));
     clock.pass(1_000);
-    expect(await session.pull()).toMatchObject({ virtualNow: seconds(6), playing: false });
+    expect(await session.pull()).toMatchObject({ virtualNow: seconds(6), isPlaying: false });
     await rest();
     expect(clock.waiting).toBe(0);
-    expect(await session.pull()).toMatchObject({ virtualNow: seconds(6), playing: false });
+    expect(await session.pull()).toMatchObject({ virtualNow: seconds(6), isPlaying: false });
   });
 
   it("yields to a frame request and lets it reach its target time", async () => {
@@ -107,6 +107,6 @@ describe("a playing session", () => {
     await session.setPlaybackRate(100);
     clock.pass(90);
     const { virtualNow } = await session.pull();
-    expect(virtualNow).toBe(after(FIRST_RUN_START_TIME, seconds(9)));
+    expect(virtualNow).toBe(addTime(FIRST_RUN_START_TIME, seconds(9)));
   });
 });

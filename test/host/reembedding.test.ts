@@ -26,9 +26,9 @@ it.each<ShopEmbedding>(["letters", "meaning"])(
       onTestFinished(() => session.close());
       await session.pause();
       await session.open(inputs, seconds(4));
-      const { runHash } = await session.ask("hashNow");
-      const { truth, answers } = await session.ask("search", asked, 5);
-      return { runHash, truth, answers };
+      const { runHash } = await session.query("hashNow");
+      const { trueNearest, answers } = await session.query("search", asked, 5);
+      return { runHash, truth: trueNearest, answers };
     });
     const [inline, channels] = await Promise.all(told);
     expect(channels).toEqual(inline);

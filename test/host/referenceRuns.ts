@@ -3,7 +3,7 @@
 import { type Address, CONTROLLER, clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
-import { InlineRun, type Stepping } from "../../src/model/cluster/inlineRun.ts";
+import { InlineRun, type StepMode } from "../../src/model/cluster/inlineRun.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import { MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
@@ -236,7 +236,7 @@ export const referenceRuns: readonly ReferenceRun[] = [
 /** Runs the model directly, without a host. */
 export function computeReferenceHashes(
   { inputs: { config, commands }, comparedAt }: ReferenceRun,
-  stepping: Stepping,
+  stepping: StepMode,
 ): HashAt[] {
   const run = withMonitor(new InlineRun(config, datasetByName(config.workload.dataset), stepping));
   let next = 0;

@@ -43,11 +43,11 @@ describe("a session whose replica throws", () => {
     const host = new FragileHost();
     const session = await aSession(host);
     host.broken = true;
-    const { failure, playing, virtualNow, reachedRate } = await pullFailure(session);
+    const { failure, isPlaying, virtualNow, actualRate } = await pullFailure(session);
     expect(failure).toMatchObject({ replicaId: 2, at: virtualNow, seed: FIRST_SEED, message: "the log has a gap" });
     expect(failure?.trace).toHaveLength(20);
     expect(failure?.trace[0]).toMatch(/^\d+ us [rc]\d /);
-    expect({ playing, reachedRate }).toEqual({ playing: false, reachedRate: 0 });
+    expect({ isPlaying, reachedRate: actualRate }).toEqual({ isPlaying: false, reachedRate: 0 });
   });
 
   it("stays responsive but does not advance", async () => {
@@ -59,9 +59,9 @@ describe("a session whose replica throws", () => {
     await session.step();
     await session.runTo(seconds(20));
     await session.setPlaybackRate(2);
-    expect(await session.command({ kind: "heal" })).toMatchObject({ taken: false, problem: { field: "run" } });
-    await expect(session.ask("search", new Float32Array(256).fill(1), 3)).rejects.toThrow("The run has stopped");
-    expect(await session.ask("items")).not.toHaveLength(0);
+    expect(await session.command({ kind: "heal" })).toMatchObject({ isAccepted: false, problem: { field: "run" } });
+    await expect(session.query("search", new Float32Array(256).fill(1), 3)).rejects.toThrow("The run has stopped");
+    expect(await session.query("items")).not.toHaveLength(0);
     expect((await session.pull()).virtualNow).toBe(virtualNow);
   });
 
@@ -75,7 +75,7 @@ describe("a session whose replica throws", () => {
     const { inputs, at } = await session.inputs();
     await session.open(inputs, at);
     const frame = await pullUntil(session, ({ virtualNow }) => virtualNow > at);
-    expect(frame).toMatchObject({ playing: true, failure: undefined });
+    expect(frame).toMatchObject({ isPlaying: true, failure: undefined });
     expect(frame.replicas.map(({ alive }) => alive)).toEqual([true, true, false]);
   });
 
@@ -85,7 +85,7 @@ describe("a session whose replica throws", () => {
     const broken = { ...defaultInputs(), config: { ...config, cluster: { ...config.cluster, replicaCount: 99 } } };
     const { runId } = await session.pull();
     await expect(session.open(broken, FIRST_RUN_START_TIME)).rejects.toThrow("no replica number 51");
-    expect(await session.pull()).toMatchObject({ runId, playing: true, failure: undefined });
+    expect(await session.pull()).toMatchObject({ runId, isPlaying: true, failure: undefined });
   });
 });
 
@@ -98,7 +98,7 @@ describe("a session whose replica is behind a port", () => {
     const session = await aSession(new PortHost(new ChannelProvider(relay)));
     await session.pause();
     await session.command({ kind: "crash", replicaId: replicaId(1) });
-    expect(await session.command({ kind: "restart", replicaId: replicaId(1) })).toMatchObject({ taken: false });
+    expect(await session.command({ kind: "restart", replicaId: replicaId(1) })).toMatchObject({ isAccepted: false });
     expect((await session.pull()).failure).toMatchObject({ replicaId: 1, seed: FIRST_SEED });
   });
 

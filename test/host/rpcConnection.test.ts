@@ -39,9 +39,9 @@ function sleep(milliseconds: number): Promise<void> {
 
 describe("RpcConnection", () => {
   it("times out if the main thread responds but the worker does not", async () => {
-    const connection = createConnection({ ask: () => new Promise(() => undefined) }, { patience: TIMEOUT_MS });
+    const connection = createConnection({ ask: () => new Promise(() => undefined) }, { timeoutMs: TIMEOUT_MS });
     await expect(connection.call((far) => far.ask())).rejects.toThrow("the far end: no answer came");
-    expect(connection.ended?.end).toBe("silent");
+    expect(connection.endError?.end).toBe("silent");
   });
 
   it("does not time out while the main thread is blocked", async () => {
@@ -52,16 +52,16 @@ describe("RpcConnection", () => {
       isAsked.resolve();
       return page.promise;
     };
-    const connection = createConnection({ ask: () => answer.promise }, { patience: TIMEOUT_MS, pageRuns });
+    const connection = createConnection({ ask: () => answer.promise }, { timeoutMs: TIMEOUT_MS, pageRuns });
     const call = connection.call((far) => far.ask());
     await isAsked.promise;
     await sleep(5 * TIMEOUT_MS);
-    expect(connection.ended).toBeUndefined();
+    expect(connection.endError).toBeUndefined();
     answer.resolve("here");
     expect(await call).toBe("here");
     page.resolve();
     await sleep(3 * TIMEOUT_MS);
-    expect(connection.ended).toBeUndefined();
+    expect(connection.endError).toBeUndefined();
   });
 
   it("waits for a long call as long as others are answered", async () => {
@@ -74,7 +74,7 @@ describe("RpcConnection", () => {
           return asked === 1 ? long.promise : Promise.resolve("short");
         },
       },
-      { patience: 10 * TIMEOUT_MS },
+      { timeoutMs: 10 * TIMEOUT_MS },
     );
     const call = connection.call((far) => far.ask());
     for (let turn = 0; turn < 30; turn += 1) {
@@ -87,7 +87,7 @@ describe("RpcConnection", () => {
 
   it("never times out with NO_TIMEOUT", async () => {
     const answer = createDeferred<string>();
-    const connection = createConnection({ ask: () => answer.promise }, { patience: NO_TIMEOUT });
+    const connection = createConnection({ ask: () => answer.promise }, { timeoutMs: NO_TIMEOUT });
     const call = connection.call((far) => far.ask());
     await sleep(3 * TIMEOUT_MS);
     answer.resolve("late");
@@ -114,9 +114,9 @@ describe("the event loop", () => {
       },
       supply.port1,
     );
-    serveSimulation({ supply: supply.port2, service: service.port2, ready: [], lookahead: true, runsBefore: 0 });
+    serveSimulation({ supply: supply.port2, service: service.port2, readyPorts: [], lookahead: true, lastRunId: 0 });
     const loop = new RpcConnection<SimulationApi>("the event loop", service.port1, () => service.port1.close(), {
-      patience: NO_TIMEOUT,
+      timeoutMs: NO_TIMEOUT,
     });
     onTestFinished(() => {
       loop.end("closed", "the test is over");

@@ -96,7 +96,7 @@ describe("a scripted run with user commands", () => {
       }
       await session.runTo(millis(END + 500));
       const whole = await sessionToRunContent(session);
-      expect(replay(whole.inputs, dataset, whole.place.at).hash()).toBe(whole.place.hash);
+      expect(replay(whole.inputs, dataset, whole.moment.at).hash()).toBe(whole.moment.hash);
 
       await session.seek(millis(END / 2));
       await session.play();
@@ -106,13 +106,13 @@ describe("a scripted run with user commands", () => {
       session.close();
       const kept = roundTripDocument(content);
       expect(kept).toEqual(content);
-      expect(await hashAfterReopening(kept)).toBe(content.place.hash);
+      expect(await hashAfterReopening(kept)).toBe(content.moment.hash);
       const shared = contentFromLink(roundTripDocument(contentToShare(content)));
       expect(shared.inputs.commands.every((timed) => timed.script)).toBe(true);
-      expect(await hashAfterReopening(shared)).toBe(content.place.hash);
+      expect(await hashAfterReopening(shared)).toBe(content.moment.hash);
       const file = readScenario(runToScenarioText(contentToShare(content), "A run"));
       if (!file.ok) throw new Error(file.problem);
-      expect(runScenario(file.value).report.runHash).toBe(content.place.hash);
+      expect(runScenario(file.value).report.runHash).toBe(content.moment.hash);
     });
     await fc.assert(run, { numRuns: caseCount(25, 1) });
   });
@@ -122,17 +122,17 @@ describe("a scripted run with user commands", () => {
     if (!lesson.ok) throw new Error(lesson.problem);
     const { inputs, view } = lesson.value;
     const session = await openPausedSession(inputs, view.at);
-    expect((await session.pull()).travelled.scriptEnd).toBe(seconds(20));
+    expect((await session.pull()).extent.scriptEnd).toBe(seconds(20));
     await session.command({ kind: "setMode", mode: "quorum" });
     await session.runTo(seconds(9));
-    expect((await session.pull()).cuts).not.toEqual([]);
+    expect((await session.pull()).disconnectedLinks).not.toEqual([]);
     await session.runTo(seconds(11));
     expect((await session.pull()).replicas[0]?.alive).toBe(false);
     await session.runTo(seconds(29));
-    const { replicas, counters, travelled } = await session.pull();
+    const { replicas, counters, extent } = await session.pull();
     expect(replicas.map(({ alive }) => alive)).toEqual([true, true, true]);
     expect(counters.acknowledgedWritesLost).toBe(0);
-    expect(travelled.scriptEnd).toBeUndefined();
+    expect(extent.scriptEnd).toBeUndefined();
   });
 
   it("ends a scripted latency spike if the user changed only packet loss", async () => {
@@ -163,7 +163,7 @@ describe("a scripted run with user commands", () => {
     expect(told).toEqual([["loss"]]);
     const content = await sessionToRunContent(session);
     expect(await hashAfterReopening(contentFromLink(roundTripDocument(contentToShare(content))))).toBe(
-      content.place.hash,
+      content.moment.hash,
     );
   });
 

@@ -1,8 +1,8 @@
 // Checks that seeking and branching reproduce the original state and run hash.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
-import { after, micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { HostedSession } from "../../src/host/session.ts";
@@ -27,7 +27,7 @@ async function aSession(lookahead = true) {
 async function hasCheckpoint(session: HostedSession): Promise<boolean> {
   const { inputs, at } = await session.inputs();
   await session.open(inputs, at);
-  return (await session.pull()).travelled.since !== undefined;
+  return (await session.pull()).extent.branchPoint !== undefined;
 }
 
 /** The frame fields that do not depend on playback. */
@@ -48,7 +48,7 @@ describe("seeking", () => {
     expect((await session.pull()).virtualNow).toBe(millis(7_990));
     expect(await session.seek(seconds(8))).toBe(true);
     const back = await session.pull();
-    expect(back).toMatchObject({ runId: end.runId, travelled: { end: seconds(20), branch: 0 } });
+    expect(back).toMatchObject({ runId: end.runId, extent: { end: seconds(20), branch: 0 } });
     // Commands at the target time are applied, so the replica is down.
     expect(back.replicas[0]?.alive).toBe(false);
     await session.seek(micros(seconds(8) - 1));
@@ -73,7 +73,7 @@ describe("seeking", () => {
     await session.seek(seconds(14));
     await pull();
     expect(facts).toEqual(facts.map((_, at) => at + 1));
-    expect(facts.at(-1)).toBe(replay(defaultInputs(), dataset, seconds(14)).state.facts.last);
+    expect(facts.at(-1)).toBe(replay(defaultInputs(), dataset, seconds(14)).state.eventSequence.last);
   });
 
   it("never duplicates or skips a lag sample", async () => {
@@ -81,7 +81,7 @@ describe("seeking", () => {
     const lanes = (await session.pull()).lanes.map(({ at }) => at);
     for (const step of [seconds(7), seconds(5), seconds(9)]) {
       await session.seek(step);
-      await session.runTo(after(step, millis(250)));
+      await session.runTo(addTime(step, millis(250)));
       lanes.push(...(await session.pull()).lanes.map(({ at }) => at));
     }
     expect(lanes).toEqual(lanes.map((_, at) => millis(100 * (at + 1))));
@@ -98,7 +98,7 @@ describe("seeking", () => {
     expect((await session.inputs()).inputs).toEqual(old.inputs);
     await session.command({ kind: "isolate", replicaId: r1 });
     const branched = await session.pull();
-    expect(branched.travelled).toMatchObject({ end: seconds(7), branch: 1 });
+    expect(branched.extent).toMatchObject({ end: seconds(7), branch: 1 });
     expect(branched.events.length).toBeGreaterThan(0);
     expect((await session.inputs()).inputs.commands).toEqual([
       // r1 was the leader at that time.
@@ -107,7 +107,7 @@ describe("seeking", () => {
     await session.runTo(seconds(15));
     const { inputs } = await session.inputs();
     const straight = replay(inputs, dataset, seconds(15)).hash();
-    expect((await session.ask("hashNow")).runHash).toBe(straight);
+    expect((await session.query("hashNow")).runHash).toBe(straight);
     await session.seek(seconds(6));
     await session.seek(seconds(15));
     expect((await session.pull()).runHash).toBe(straight);
@@ -128,16 +128,16 @@ describe("seeking", () => {
       const picture = await session.pull();
       const straight = replay({ ...inputs, commands }, dataset, seconds(53));
       expect(picture).toMatchObject({ runId, runHash: straight.hash(), virtualNow: seconds(53) });
-      const { since } = picture.travelled;
-      expect(since?.at).toBeGreaterThan(seconds(20));
-      expect(since?.at).toBeLessThanOrEqual(seconds(50));
+      const { branchPoint } = picture.extent;
+      expect(branchPoint?.at).toBeGreaterThan(seconds(20));
+      expect(branchPoint?.at).toBeLessThanOrEqual(seconds(50));
       const facts = picture.events.map(({ sequence }) => sequence);
-      expect(facts[0]).toBe((since?.facts[0] ?? 0) + 1);
-      expect(facts.at(-1)).toBe(straight.state.facts.last);
+      expect(facts[0]).toBe((branchPoint?.sharedSequences[0] ?? 0) + 1);
+      expect(facts.at(-1)).toBe(straight.state.eventSequence.last);
       expect(facts).toEqual(facts.map((_, at) => (facts[0] ?? 0) + at));
-      expect(picture.lanes.every(({ at }) => at > (since?.at ?? 0))).toBe(true);
+      expect(picture.lanes.every(({ at }) => at > (branchPoint?.at ?? 0))).toBe(true);
       await session.runTo(seconds(56));
-      const { at, runHash } = await session.ask("hashNow");
+      const { at, runHash } = await session.query("hashNow");
       expect(runHash).toBe(replay({ ...inputs, commands }, dataset, at).hash());
     }
   });
@@ -151,7 +151,7 @@ describe("seeking", () => {
     await session.open({ ...inputs, config: { ...inputs.config, seed: 5 } }, seconds(6));
     const other = await session.pull();
     expect(other.runId).toBe(first.runId + 2);
-    expect(other.travelled.since).toBeUndefined();
+    expect(other.extent.branchPoint).toBeUndefined();
   });
 
   it("steps one event back and forth", async () => {
@@ -175,7 +175,7 @@ describe("seeking", () => {
     const { virtualNow } = await session.pull();
     const outcome = await session.command({ kind: "crash", replicaId: r1 });
     // Commands precede the events of their timestamp, so this one moves to the next microsecond.
-    expect(outcome).toEqual({ taken: true, at: after(virtualNow, micros(1)) });
+    expect(outcome).toEqual({ isAccepted: true, at: addTime(virtualNow, micros(1)) });
     await session.runTo(seconds(6));
     const { inputs } = await session.inputs();
     expect((await session.pull()).runHash).toBe(replay(inputs, dataset, seconds(6)).hash());
@@ -183,12 +183,12 @@ describe("seeking", () => {
 
   it("answers a search from the past", async () => {
     const session = await aSession();
-    const query = present(dataset.items[0]?.drafts[0]?.embedding, "an embedding");
+    const query = assertDefined(dataset.items[0]?.drafts[0]?.embedding, "an embedding");
     await session.runTo(seconds(6));
-    const then = await session.ask("search", query, 5);
+    const then = await session.query("search", query, 5);
     await session.runTo(seconds(20));
     await session.seek(seconds(6));
-    expect(await session.ask("search", query, 5)).toEqual(then);
+    expect(await session.query("search", query, 5)).toEqual(then);
   });
 
   it("finds the next event of a kind, or stays put if there is none", async () => {
@@ -203,9 +203,9 @@ describe("seeking", () => {
       const there = await session.pull();
       expect(there.virtualNow).toBeGreaterThanOrEqual(seconds(5));
       const { inputs } = await session.inputs();
-      const { counters, virtualNow: at, travelled } = there;
+      const { counters, virtualNow: at, extent } = there;
       // A commit has no reported sequence number, and a command does not count as a processed event.
-      const place = what === "commit" ? { event: counters.eventsProcessed } : { at, sequence: travelled.fact };
+      const place = what === "commit" ? { event: counters.eventsProcessed } : { at, sequence: extent.lastSequence };
       const straight = replay(inputs, dataset, { shard: 0, ...place });
       expect(straight.hash()).toBe(there.runHash);
     }

@@ -1,9 +1,9 @@
 /** The tests that every session must pass, whether its replicas run inline, over MessageChannels or in real workers. */
 
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
-import { after, type Micros, micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, type Micros, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import type { ControllableSession } from "../../src/host/sessionTypes.ts";
@@ -66,7 +66,7 @@ export async function pullUntil(session: ControllableSession, what: (frame: Fram
  * have stopped between simultaneous events.
  */
 export async function expectReplayable(session: ControllableSession, events?: number): Promise<void> {
-  const found = await session.ask("hashNow");
+  const found = await session.query("hashNow");
   const { inputs } = await session.inputs();
   const to = events === undefined ? found.at : { totalEvents: totalEvents(events) };
   const run = replay(inputs, datasetByName(inputs.config.workload.dataset), to);
@@ -101,7 +101,7 @@ export function describeSessionContract(
     it("opens at virtual 5 s with a leader and the dataset on every replica", async () => {
       const { session, machines } = await anOpenSession();
       const frame = await session.pull();
-      expect(frame).toMatchObject({ virtualNow: FIRST_RUN_START_TIME, playing: false, failure: undefined });
+      expect(frame).toMatchObject({ virtualNow: FIRST_RUN_START_TIME, isPlaying: false, failure: undefined });
       expect(findLeader(frame)).toMatchObject({ status: { currentTerm: 1 } });
       for (const { status } of frame.replicas) expect(status.vectorCount).toBeGreaterThan(200);
       expect(machines()).toBe(3);
@@ -109,9 +109,9 @@ export function describeSessionContract(
 
     it("elects a new leader in a higher term after the leader crashes", async () => {
       const { session, machines, callsInFlight } = await anOpenSession();
-      const leader = present(findLeader(await session.pull()), "a leader").replicaId;
+      const leader = assertDefined(findLeader(await session.pull()), "a leader").replicaId;
       expect(await session.command({ kind: "crash", replicaId: leader })).toEqual({
-        taken: true,
+        isAccepted: true,
         at: FIRST_RUN_START_TIME,
       });
       expect(machines()).toBe(2);
@@ -123,16 +123,16 @@ export function describeSessionContract(
 
     it("fires a timeout in the next step, so that two of them split the vote", async () => {
       const { session } = await anOpenSession();
-      const leader = present(findLeader(await session.pull()), "a leader").replicaId;
+      const leader = assertDefined(findLeader(await session.pull()), "a leader").replicaId;
       const timeOut = (id: ReplicaId) => session.command({ kind: "timeOut", replicaId: id });
-      expect(await timeOut(leader)).toMatchObject({ taken: false });
+      expect(await timeOut(leader)).toMatchObject({ isAccepted: false });
       await session.command({ kind: "crash", replicaId: leader });
-      expect(await timeOut(leader)).toMatchObject({ taken: false });
+      expect(await timeOut(leader)).toMatchObject({ isAccepted: false });
       for (const id of replicaIds(3).filter((other) => other !== leader)) {
         await timeOut(id);
         await session.seekStep("next", { shard: 0 });
-        const { replicas, playing, counters } = await session.pull();
-        expect(playing).toBe(false);
+        const { replicas, isPlaying, counters } = await session.pull();
+        expect(isPlaying).toBe(false);
         expect(replicas[id - 1]?.status).toMatchObject({ role: "candidate", currentTerm: 2, votedFor: id });
         await expectReplayable(session, counters.eventsProcessed);
       }
@@ -143,15 +143,17 @@ export function describeSessionContract(
 
     it("restarts a replica from its disk alone", async () => {
       const { session, machines } = await anOpenSession();
-      const follower = present(
+      const follower = assertDefined(
         (await session.pull()).replicas.find(({ status }) => status.role === "follower"),
         "a follower",
       );
       await session.command({ kind: "crash", replicaId: follower.replicaId });
       await session.runTo(seconds(6));
-      expect(await session.command({ kind: "restart", replicaId: follower.replicaId })).toMatchObject({ taken: true });
+      expect(await session.command({ kind: "restart", replicaId: follower.replicaId })).toMatchObject({
+        isAccepted: true,
+      });
       expect(machines()).toBe(3);
-      const restarted = present(
+      const restarted = assertDefined(
         (await session.pull()).replicas.find(({ replicaId: id }) => id === follower.replicaId),
         "the replica",
       );
@@ -173,24 +175,24 @@ export function describeSessionContract(
 
     it("records a write's receipt and the replicas that hold it", async () => {
       const { session } = await anOpenSession();
-      const [item] = await session.ask("items");
-      const { embedding, payload } = present(item, "an item");
+      const [item] = await session.query("items");
+      const { embedding, payload } = assertDefined(item, "an item");
       const draft = { kind: "put", id: "mine", values: embedding.values, payload } as const;
       await session.command({ kind: "write", client: clientId(1), draft });
       const frame = await frameAt(session, seconds(6));
-      expect(frame.receipts[0]).toMatchObject({ outcome: "acknowledged", copies: [1, 2, 3] });
-      expect((await session.ask("items")).map(({ id }) => id)).toContain("mine");
+      expect(frame.receipts[0]).toMatchObject({ outcome: "acknowledged", storedOn: [1, 2, 3] });
+      expect((await session.query("items")).map(({ id }) => id)).toContain("mine");
     });
 
     it("searches every replica and the ground truth without changing the run", async () => {
       const { session } = await anOpenSession();
-      const items = await session.ask("items");
-      const { id, embedding } = present(items[17], "an item");
-      const before = await session.ask("hashNow");
-      const comparison = await session.ask("search", embedding.values, 4);
+      const items = await session.query("items");
+      const { id, embedding } = assertDefined(items[17], "an item");
+      const before = await session.query("hashNow");
+      const comparison = await session.query("search", embedding.values, 4);
       expect(comparison).toMatchObject({ at: FIRST_RUN_START_TIME, k: 4 });
-      expect(comparison.truth.map((neighbour) => neighbour.id)[0]).toBe(id);
-      expect(comparison.truth[0]?.score).toBeCloseTo(1, 5);
+      expect(comparison.trueNearest.map((neighbour) => neighbour.id)[0]).toBe(id);
+      expect(comparison.trueNearest[0]?.score).toBeCloseTo(1, 5);
       expect(comparison.answers.map(({ replicaId: asked, alive }) => [asked, alive])).toEqual([
         [1, true],
         [2, true],
@@ -201,32 +203,32 @@ export function describeSessionContract(
         expect(neighbours).toHaveLength(4);
         expect(vectorCount).toBeGreaterThan(200);
       }
-      expect(comparison.standing.find((one) => one.id === id)).toMatchObject({ deleted: false, lost: false });
-      expect(await session.ask("hashNow")).toEqual(before);
+      expect(comparison.latestItems.find((one) => one.id === id)).toMatchObject({ deleted: false, isLost: false });
+      expect(await session.query("hashNow")).toEqual(before);
     });
 
     it("reports each replica's items after opening, running, seeking and reopening", async () => {
       const { session } = await anOpenSession();
-      const opened = await session.ask("hashNow");
-      const first = await session.ask("holdings", INITIAL_HOLDINGS_CURSOR);
-      expect(await session.ask("hashNow")).toEqual(opened);
-      const items = await session.ask("items");
+      const opened = await session.query("hashNow");
+      const first = await session.query("holdings", INITIAL_HOLDINGS_CURSOR);
+      expect(await session.query("hashNow")).toEqual(opened);
+      const items = await session.query("items");
       expect(first.size).toBeGreaterThanOrEqual(items.length);
-      expect([...first.news.positions]).toEqual([...first.truth.keys()]);
-      const { embedding } = present(items[3], "an item");
-      const position = first.news.ids.indexOf(present(items[3], "an item").id);
-      const { embeddings, dimension } = first.news;
+      expect([...first.updates.positions]).toEqual([...first.acknowledgedStates.keys()]);
+      const { embedding } = assertDefined(items[3], "an item");
+      const position = first.updates.ids.indexOf(assertDefined(items[3], "an item").id);
+      const { embeddings, dimension } = first.updates;
       expect(embeddings.slice(position * dimension, (position + 1) * dimension)).toEqual(embedding.values);
 
       await session.command({ kind: "crash", replicaId: replicaId(2) });
       const frame = await frameAt(session, seconds(8));
-      const later = await session.ask("holdings", first.known);
-      expect(later.news.ids.length).toBeLessThan(first.size / 2);
+      const later = await session.query("holdings", first.cursor);
+      expect(later.updates.ids.length).toBeLessThan(first.size / 2);
       const stored = (["held", "outdated", "ghost", "unconfirmed"] as const).map((name) =>
         REPLICA_ITEM_STATES.indexOf(name),
       );
-      for (const [slot, { alive, standings }] of later.replicas.entries()) {
-        const here = standings.filter((byte) => stored.includes(byte)).length;
+      for (const [slot, { alive, itemStates }] of later.replicas.entries()) {
+        const here = itemStates.filter((byte) => stored.includes(byte)).length;
         expect({ alive, here }).toEqual({
           alive: slot !== 1,
           here: alive ? frame.replicas[slot]?.status.vectorCount : 0,
@@ -234,43 +236,43 @@ export function describeSessionContract(
       }
 
       await session.seek(FIRST_RUN_START_TIME);
-      const again = await session.ask("holdings", later.known);
+      const again = await session.query("holdings", later.cursor);
       expect(again.at).toBe(first.at);
-      expect(again.truth.slice(0, first.size)).toEqual(first.truth);
+      expect(again.acknowledgedStates.slice(0, first.size)).toEqual(first.acknowledgedStates);
       await session.open(defaultInputs(), FIRST_RUN_START_TIME);
-      const anew = await session.ask("holdings", again.known);
-      expect(anew.known.epoch).not.toBe(again.known.epoch);
-      expect(anew.news.ids).toEqual(first.news.ids);
+      const anew = await session.query("holdings", again.cursor);
+      expect(anew.cursor.epoch).not.toBe(again.cursor.epoch);
+      expect(anew.updates.ids).toEqual(first.updates.ids);
     });
 
     it("keeps customer counts correct when seeking back and forward", async () => {
       const { session } = await anOpenSession();
-      const opened = present((await session.pull()).customers, "customers");
+      const opened = assertDefined((await session.pull()).searchQuality, "customers");
       expect(opened.right + opened.wrong).toBeGreaterThan(3);
       const later = await frameAt(session, seconds(20));
-      const then = present(later.customers, "customers");
+      const then = assertDefined(later.searchQuality, "customers");
       expect(then.right).toBeGreaterThan(opened.right + 10);
-      expect(then.lastRightAt).toBeGreaterThan(seconds(18));
+      expect(then.lastCorrectAt).toBeGreaterThan(seconds(18));
       await session.seek(FIRST_RUN_START_TIME);
-      expect((await session.pull()).customers).toEqual(opened);
+      expect((await session.pull()).searchQuality).toEqual(opened);
       await session.seek(later.virtualNow);
-      expect((await session.pull()).customers).toEqual(then);
+      expect((await session.pull()).searchQuality).toEqual(then);
     });
 
     it("returns no results from a crashed replica", async () => {
       const { session } = await anOpenSession();
       await session.command({ kind: "crash", replicaId: replicaId(2) });
-      const { embedding } = present((await session.ask("items"))[0], "an item");
-      const { answers } = await session.ask("search", embedding.values, 3);
+      const { embedding } = assertDefined((await session.query("items"))[0], "an item");
+      const { answers } = await session.query("search", embedding.values, 3);
       expect(answers[1]).toEqual({ replicaId: 2, alive: false, neighbours: [], vectorCount: 0 });
       expect(answers[0]?.neighbours).toHaveLength(3);
     });
 
     it("rejects an invalid query without stopping the run", async () => {
       const { session } = await anOpenSession();
-      await expect(session.ask("search", new Float32Array(3), 3)).rejects.toThrow("The vector has 3 numbers");
-      await expect(session.ask("search", new Float32Array(256), 3)).rejects.toThrow("length zero");
-      await expect(session.ask("search", new Float32Array(256).fill(1), 0)).rejects.toThrow("1 to 100 items");
+      await expect(session.query("search", new Float32Array(3), 3)).rejects.toThrow("The vector has 3 numbers");
+      await expect(session.query("search", new Float32Array(256), 3)).rejects.toThrow("length zero");
+      await expect(session.query("search", new Float32Array(256).fill(1), 0)).rejects.toThrow("1 to 100 items");
       expect((await session.pull()).failure).toBeUndefined();
     });
 
@@ -301,11 +303,11 @@ export function describeSessionContract(
     ];
     it.each(wrong)("rejects a command with an invalid %s", async (field, command) => {
       const { session } = await anOpenSession();
-      const before = await session.ask("hashNow");
+      const before = await session.query("hashNow");
       const outcome = await session.command(command);
-      expect(outcome).toMatchObject({ taken: false, problem: { field } });
-      if (!outcome.taken) expect(outcome.problem.message).toMatch(/\.$/);
-      expect(await session.ask("hashNow")).toEqual(before);
+      expect(outcome).toMatchObject({ isAccepted: false, problem: { field } });
+      if (!outcome.isAccepted) expect(outcome.problem.message).toMatch(/\.$/);
+      expect(await session.query("hashNow")).toEqual(before);
       expect((await session.inputs()).inputs.commands).toEqual([]);
     });
 
@@ -336,7 +338,7 @@ export function describeSessionContract(
         for (let steps = 0; steps < 7; steps += 1) await session.step();
         const { virtualNow } = await session.pull();
         const taken = await session.command({ kind: "setQuorum", writeQuorum: 2 + (round % 2), readQuorum: 2 });
-        expect(taken).toEqual({ taken: true, at: after(virtualNow, micros(1)) });
+        expect(taken).toEqual({ isAccepted: true, at: addTime(virtualNow, micros(1)) });
         await expectReplayable(session);
       }
     });
@@ -346,10 +348,10 @@ export function describeSessionContract(
       await session.setPlaybackRate(20);
       await session.play();
       const played = await pullUntil(session, ({ virtualNow }) => virtualNow >= seconds(8));
-      expect(played).toMatchObject({ playing: true, playbackRate: 20 });
+      expect(played).toMatchObject({ isPlaying: true, playbackRate: 20 });
       await session.pause();
       const [first, second] = [await session.pull(), await session.pull()];
-      expect(first).toMatchObject({ playing: false, reachedRate: 0 });
+      expect(first).toMatchObject({ isPlaying: false, actualRate: 0 });
       expect(second).toMatchObject({ virtualNow: first.virtualNow, runHash: first.runHash, events: [], lanes: [] });
     });
 
@@ -359,7 +361,7 @@ export function describeSessionContract(
       expect((await session.pull()).playbackRate).toBe(0.001);
       await session.play();
       const frame = await pullUntil(session, ({ virtualNow }) => virtualNow > FIRST_RUN_START_TIME);
-      expect(frame.virtualNow).toBeLessThan(after(FIRST_RUN_START_TIME, millis(50)));
+      expect(frame.virtualNow).toBeLessThan(addTime(FIRST_RUN_START_TIME, millis(50)));
     });
 
     it("delivers every event exactly once", async () => {
@@ -392,10 +394,10 @@ export function describeSessionContract(
       const { session, machines } = await anOpenSession();
       await session.command({ kind: "crash", replicaId: replicaId(3) });
       await session.runTo(micros(6_234_567));
-      const [before, { inputs, at }] = [await session.ask("hashNow"), await session.inputs()];
+      const [before, { inputs, at }] = [await session.query("hashNow"), await session.inputs()];
       expect(at).toBe(before.at);
       await session.open(inputs, at);
-      expect(await session.ask("hashNow")).toEqual(before);
+      expect(await session.query("hashNow")).toEqual(before);
       expect(machines()).toBe(2);
       expect((await session.pull()).replicas[2]?.alive).toBe(false);
     });
@@ -422,12 +424,12 @@ export function describeSessionContract(
       const pictures = [session.pull(), session.pull()];
       const restart = session.command({ kind: "restart", replicaId: replicaId(2) });
       const stepped = session.step();
-      expect(await crash).toMatchObject({ taken: true });
+      expect(await crash).toMatchObject({ isAccepted: true });
       expect((await Promise.all(pictures)).map(({ replicas }) => replicas[1]?.alive)).toEqual([false, false]);
-      expect(await restart).toMatchObject({ taken: true });
+      expect(await restart).toMatchObject({ isAccepted: true });
       await stepped;
-      const { playing, counters } = await session.pull();
-      expect(playing).toBe(false);
+      const { isPlaying, counters } = await session.pull();
+      expect(isPlaying).toBe(false);
       expect(await callsInFlight()).toBe(0);
       await expectReplayable(session, counters.eventsProcessed);
     });
@@ -445,8 +447,8 @@ export function describeSessionContract(
       ];
       for (const command of commands) {
         const { virtualNow } = await session.pull();
-        await pullUntil(session, (frame) => frame.virtualNow >= after(virtualNow, millis(700)));
-        expect(await session.command(command)).toMatchObject({ taken: true });
+        await pullUntil(session, (frame) => frame.virtualNow >= addTime(virtualNow, millis(700)));
+        expect(await session.command(command)).toMatchObject({ isAccepted: true });
       }
       await session.pause();
       await expectReplayable(session);
@@ -473,11 +475,11 @@ export function describeSessionContract(
             // Reference runs name their replicas. Only scenario files use dynamic targets.
             if (command.kind === "aimed" || command.kind === "nextMessage" || command.kind === "leftOut")
               throw new Error(`aimed at ${timed.at}`);
-            expect(await session.command(command)).toEqual({ taken: true, at: timed.at });
+            expect(await session.command(command)).toEqual({ isAccepted: true, at: timed.at });
             next += 1;
           }
           await session.runTo(until);
-          found.push(await session.ask("hashNow"));
+          found.push(await session.query("hashNow"));
         }
         expect(found).toEqual(expectedOf(history));
       },
@@ -489,11 +491,11 @@ export function describeSessionContract(
         const { session } = await aSession(options);
         await session.pause();
         const [first, ...rest] = history.comparedAt;
-        await session.open(history.inputs, present(first, "an instant"));
-        const found = [await session.ask("hashNow")];
+        await session.open(history.inputs, assertDefined(first, "an instant"));
+        const found = [await session.query("hashNow")];
         for (const until of rest) {
           await session.runTo(until);
-          found.push(await session.ask("hashNow"));
+          found.push(await session.query("hashNow"));
         }
         expect(found).toEqual(expectedOf(history));
       },

@@ -1,8 +1,8 @@
 // Compares previews of sharded searches with sent searches, and the similarities of both with the replicas' vectors.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
-import { after, millis, seconds } from "../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
@@ -29,12 +29,12 @@ async function open(file: object): Promise<{ session: HostedSession; item: Item 
   await session.pause();
   await session.open(compileInputs({ workload: QUIET, ...file }), seconds(0));
   await session.runTo(seconds(1));
-  return { session, item: present((await session.ask("items"))[0], "an item") };
+  return { session, item: assertDefined((await session.query("items"))[0], "an item") };
 }
 
 async function run(session: HostedSession, ...commands: readonly UserCommand[]): Promise<void> {
-  for (const command of commands) expect(await session.command(command)).toMatchObject({ taken: true });
-  await session.runTo(after((await session.ask("hashNow")).at, seconds(3)));
+  for (const command of commands) expect(await session.command(command)).toMatchObject({ isAccepted: true });
+  await session.runTo(addTime((await session.query("hashNow")).at, seconds(3)));
 }
 
 function crash(...machines: readonly number[]): readonly UserCommand[] {
@@ -42,19 +42,21 @@ function crash(...machines: readonly number[]): readonly UserCommand[] {
 }
 
 async function preview(session: HostedSession, like: Item, client = C1): Promise<ShardPreview> {
-  return buildShardPreview(present(await session.ask("shardSearch", like.embedding.values, K, client), "a preview"));
+  return buildShardPreview(
+    assertDefined(await session.query("shardSearch", like.embedding.values, K, client), "a preview"),
+  );
 }
 
 async function send(session: HostedSession, like: Item, client = C1): Promise<Answer> {
   await run(session, { kind: "search", client, values: like.embedding.values, k: K });
-  const answer = present((await session.pull()).sharded?.lastCommanded, "an answer");
-  return { ...answer, items: present(await session.ask("mergedItems", answer.number), "its items") };
+  const answer = assertDefined((await session.pull()).sharded?.lastUserSearch, "an answer");
+  return { ...answer, items: assertDefined(await session.query("mergedItems", answer.number), "its items") };
 }
 
-function summarize({ outcome, neighbours, missing, truth, parts, items }: Answer): object {
+function summarize({ outcome, neighbours, missing, trueNearest, parts, items }: Answer): object {
   const returned = items.returned.toSorted((a, b) => a.id.localeCompare(b.id));
   const outcomes = parts.map((part) => [part.shard, part.outcome]);
-  return { outcome, neighbours, missing, truth, outcomes, returned, best: items.best };
+  return { outcome, neighbours, missing, truth: trueNearest, outcomes, returned, best: items.trueNearest };
 }
 
 async function expectAgreement(session: HostedSession, like: Item, client = C1): Promise<ShardPreview> {
@@ -62,13 +64,13 @@ async function expectAgreement(session: HostedSession, like: Item, client = C1):
   expect(summarize(predicted)).toEqual(summarize(await send(session, like, client)));
   for (const { id, shard, score } of predicted.neighbours) {
     await session.showShard(shard);
-    const answerer = predicted.parts.find((part) => part.shard === shard)?.asked[0]?.copy;
-    const copies = await session.ask("itemCopies", id);
-    const held = present(copies.find((copy) => copy.replicaId === answerer)?.searchable, "the replica's item");
+    const answerer = predicted.parts.find((part) => part.shard === shard)?.queriedReplicas[0]?.replica;
+    const copies = await session.query("itemCopies", id);
+    const held = assertDefined(copies.find((copy) => copy.replicaId === answerer)?.searchable, "the replica's item");
     expect(score).toBeCloseTo(cosine(like.embedding.values, held.embedding.values), 5);
     expect(predicted.items.returned).toContainEqual(held);
   }
-  for (const { score, item } of predicted.items.best)
+  for (const { score, item } of predicted.items.trueNearest)
     expect(score).toBeCloseTo(cosine(like.embedding.values, item.embedding.values), 5);
   return predicted;
 }
@@ -130,18 +132,18 @@ describe("the preview of a sharded search", () => {
     const { session, item } = await open({ shards: { count: 6, machines: 6 } });
     await makeStale(session, item);
     const { neighbours, items } = await expectAgreement(session, item, C3);
-    expect(neighbours[0]).toMatchObject({ id: item.id, fault: "outdated", now: RENAMED });
+    expect(neighbours[0]).toMatchObject({ id: item.id, fault: "outdated", latestPayload: RENAMED });
     expect(items.returned[0]).toEqual(item);
   });
 
   it.each(["nearest", "random", "leastBusy"])("follows %s routing, and changes no hash", async (routing) => {
     const { session, item } = await open({ workload: {}, shards: { count: 4, machines: 6, routing } });
-    const listAsked = ({ parts }: Answer): unknown => parts.map(({ asked }) => asked[0]?.copy);
+    const listAsked = ({ parts }: Answer): unknown => parts.map(({ queriedReplicas }) => queriedReplicas[0]?.replica);
     expect(listAsked(await preview(session, item))).toEqual(listAsked(await send(session, item)));
     await run(session, ...crash(1));
     await preview(session, item);
     await run(session);
-    const { at, runHash } = await session.ask("hashNow");
+    const { at, runHash } = await session.query("hashNow");
     const { inputs } = await session.inputs();
     expect(replay(inputs, datasetByName(inputs.config.workload.dataset), at).hash()).toBe(runHash);
   });
@@ -153,7 +155,7 @@ it("reports only the last of several sharded searches that a client sends at one
   const lengths = new Set<number | undefined>();
   for (let elapsed = 1; elapsed < 100; elapsed += 1) {
     await session.runTo(millis(1_000 + elapsed));
-    lengths.add((await session.pull()).sharded?.lastCommanded?.neighbours.length);
+    lengths.add((await session.pull()).sharded?.lastUserSearch?.neighbours.length);
   }
   expect([...lengths]).toEqual([undefined, 3]);
 });
@@ -169,10 +171,10 @@ describe("a sent search without shards", () => {
       await run(session, ...[C1, C3].map((client): UserCommand => ({ kind: "search", client, values, k: K })));
       await run(session, { kind: "heal" });
       const { searches } = await session.pull();
-      expect(searches[0]?.neighbours[0]).toMatchObject({ fault: "outdated", item, now: RENAMED });
+      expect(searches[0]?.neighbours[0]).toMatchObject({ fault: "outdated", item, latestPayload: RENAMED });
       expect(searches[0]?.missing).toMatchObject([{ id: "new", item: { payload: RENAMED } }]);
       for (const hit of searches.flatMap(({ neighbours, missing }) => [...neighbours, ...missing]))
-        expect(hit.score).toBeCloseTo(cosine(values, present(hit.item, "an item").embedding.values), 5);
+        expect(hit.score).toBeCloseTo(cosine(values, assertDefined(hit.item, "an item").embedding.values), 5);
     },
   );
 });

@@ -1,6 +1,6 @@
 // Checks that the views and commands of a single cluster work for each shard of a sharded cluster.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -22,7 +22,7 @@ async function play(file: object, until: number): Promise<HostedSession> {
 }
 
 async function expectSameHashAsReplay(session: HostedSession): Promise<void> {
-  const { at, runHash } = await session.ask("hashNow");
+  const { at, runHash } = await session.query("hashNow");
   const { inputs } = await session.inputs();
   expect(replay(inputs, datasetByName(inputs.config.workload.dataset), at).hash()).toBe(runHash);
 }
@@ -36,20 +36,20 @@ describe.each([
 
   it("has its own events, explains them and seeks to them", async () => {
     const session = await play(file, 8);
-    const first = await session.ask("chronicle", span);
+    const first = await session.query("chronicle", span);
     await session.showShard(1);
-    const { events } = await session.ask("chronicle", span);
+    const { events } = await session.query("chronicle", span);
     expect(events).not.toEqual(first.events);
     const wanted = name === "no leader" ? "writeAcknowledged" : "becameLeader";
-    const event = present(
+    const event = assertDefined(
       events.find(({ facts }) => facts.some(({ fact }) => fact.kind === wanted)),
       wanted,
     );
-    const { at, sequence } = present(
+    const { at, sequence } = assertDefined(
       event.facts.find(({ fact }) => fact.kind === wanted),
       wanted,
     );
-    expect((await session.ask("why", { kind: "fact", at, sequence }))?.events.length).toBeGreaterThan(1);
+    expect((await session.query("why", { kind: "fact", at, sequence }))?.events.length).toBeGreaterThan(1);
     await expectSameHashAsReplay(session);
     for (const to of [{ event: event.id }, { at, sequence }]) {
       await session.seek(seconds(8));
@@ -61,23 +61,23 @@ describe.each([
   it("records a chosen read in the history of the item, also after a seek", async () => {
     const session = await play(file, 4);
     await session.showShard(2);
-    const { id } = present((await session.ask("items"))[0], "an item");
-    expect(await session.command({ kind: "read", client: clientId(1), id })).toMatchObject({ taken: true });
+    const { id } = assertDefined((await session.query("items"))[0], "an item");
+    expect(await session.command({ kind: "read", client: clientId(1), id })).toMatchObject({ isAccepted: true });
     await session.runTo(seconds(12));
-    const history = await session.ask("itemHistory", id);
+    const history = await session.query("itemHistory", id);
     expect(history.operations).toContainEqual(expect.objectContaining({ kind: "read", outcome: "ok" }));
     expect((await session.pull()).sharded?.requests.reads).toMatchObject({ requests: 1, succeeded: 1 });
     await expectSameHashAsReplay(session);
     await session.seek(seconds(1));
     await session.seek(seconds(12));
-    expect(await session.ask("itemHistory", id)).toEqual(history);
+    expect(await session.query("itemHistory", id)).toEqual(history);
   });
 });
 
 it("gives a single shard the chronicle of the unsharded cluster", async () => {
   const one = await play({ shards: { count: 1, machines: 3, routing: "next" } }, 5);
   const none = await play({ shards: undefined }, 5);
-  expect(await one.ask("chronicle", span)).toEqual(await none.ask("chronicle", span));
+  expect(await one.query("chronicle", span)).toEqual(await none.query("chronicle", span));
 });
 
 describe("a shard that frames have not shown", () => {
@@ -115,8 +115,8 @@ describe("a shard that frames have not shown", () => {
     const session = await play(file, 8);
     const { events } = await listEvents(session, 1);
     await session.seek(seconds(3));
-    const { travelled } = await session.pull();
-    const past = events.filter(({ sequence }) => sequence <= travelled.fact);
+    const { extent } = await session.pull();
+    const past = events.filter(({ sequence }) => sequence <= extent.lastSequence);
     expect(past).toEqual(events.filter(({ at }) => at < seconds(3)));
     expect(past.length).toBeLessThan(events.length);
   });
@@ -125,7 +125,7 @@ describe("a shard that frames have not shown", () => {
 it("opens a violation at its moment, whichever shard it is in", async () => {
   const actions = [{ at: "3s", do: "partition", groups: [["m2", "c1"]], for: "3s" }];
   const session = await play({ cluster: { mode: "async" }, workload: { writesPerSecond: 30 }, actions }, 9);
-  const broken = present((await session.pull()).sharded, "shards").verdicts.filter(({ count }) => count > 0);
+  const broken = assertDefined((await session.pull()).sharded, "shards").verdicts.filter(({ count }) => count > 0);
   expect(broken.some(({ shard }) => shard !== 0)).toBe(true);
   for (const { shard = 0, at = seconds(0), sequence = 0 } of broken) {
     await session.seek({ shard, at, sequence });
@@ -138,18 +138,18 @@ it("shows the selected shard in a preview", async () => {
   await session.showShard(2);
   const { counters } = await session.pull();
   await session.preparePreview("same", (await session.inputs()).inputs, seconds(4));
-  const own = await session.ask("chronicle", span);
+  const own = await session.query("chronicle", span);
   await session.showPreview("same");
-  expect(await session.pull()).toMatchObject({ preview: "same", counters, sharded: { shown: 2 } });
-  expect((await session.ask("chronicle", span)).events).toEqual(own.events);
+  expect(await session.pull()).toMatchObject({ preview: "same", counters, sharded: { selectedShard: 2 } });
+  expect((await session.query("chronicle", span)).events).toEqual(own.events);
 });
 
 it("finds the same writes in many short replays as in one", async () => {
   const file = { workload: { writesPerSecond: 20 }, actions: [{ at: "2s", do: "crash", machine: "m1" }] };
   const session = await play(file, 20);
-  let list = await session.ask("writeList", { budgetMs: 0 });
-  expect(list.reached).toBeLessThan(seconds(20));
-  while (list.reached !== undefined) list = await session.ask("writeList", { budgetMs: 0 });
+  let list = await session.query("writeList", { budgetMs: 0 });
+  expect(list.reachedAt).toBeLessThan(seconds(20));
+  while (list.reachedAt !== undefined) list = await session.query("writeList", { budgetMs: 0 });
   expect(list.failed).not.toEqual([]);
-  expect(list).toEqual(await (await play(file, 20)).ask("writeList", {}));
+  expect(list).toEqual(await (await play(file, 20)).query("writeList", {}));
 });

@@ -1,6 +1,6 @@
 // Checks that a hosted sharded cluster has the same run hash as a single-threaded replay.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { PortHost } from "../../src/host/portHost.ts";
@@ -42,7 +42,10 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const session = await opened({ ...inputs, commands: [scripted] });
     await session.command({ kind: "crash", replicaId: replicaId(2) });
     const frame = await session.pull();
-    const { allShards } = aggregateShards(frame, present(frame.sharded, "a store"), { ...frame, allShards: undefined });
+    const { allShards } = aggregateShards(frame, assertDefined(frame.sharded, "a store"), {
+      ...frame,
+      allShards: undefined,
+    });
     const said = allShards?.marks.map((mark) => describeTimelineMark(mark, { leaderships: [] }));
     expect(said).toEqual([expect.stringMatching(/^The script killed m1/), expect.stringMatching(/^You killed m2/)]);
   });
@@ -50,10 +53,10 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
   it("matches a replay after running, seeking and stepping", async () => {
     const session = await opened();
     await session.runTo(seconds(2));
-    expect(await session.command({ kind: "crash", replicaId: replicaId(2) })).toMatchObject({ taken: true });
-    expect(await session.command({ kind: "promote", replicaId: replicaId(3) }, 2)).toMatchObject({ taken: true });
+    expect(await session.command({ kind: "crash", replicaId: replicaId(2) })).toMatchObject({ isAccepted: true });
+    expect(await session.command({ kind: "promote", replicaId: replicaId(3) }, 2)).toMatchObject({ isAccepted: true });
     await session.runTo(seconds(3));
-    const there = await session.ask("hashNow");
+    const there = await session.query("hashNow");
     const kept = await session.inputs();
     expect(kept.inputs.commands).toMatchObject([
       { command: { kind: "crash" } },
@@ -65,10 +68,10 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const stepped = await session.pull();
     await session.seek(seconds(2.5));
     const before = await session.pull();
-    expect(before).toMatchObject({ virtualNow: seconds(2.5), sharded: { shown: 0 } });
+    expect(before).toMatchObject({ virtualNow: seconds(2.5), sharded: { selectedShard: 0 } });
     expect(before.runHash).toBe(replay(kept.inputs, tinyDataset, seconds(2.5)).hash());
     await session.runTo(seconds(3));
-    expect(await session.ask("hashNow")).toEqual(there);
+    expect(await session.query("hashNow")).toEqual(there);
     expect(stepped.virtualNow).toBeGreaterThanOrEqual(seconds(3));
   });
 
@@ -79,23 +82,25 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
       await session.command({ kind: "pause", replicaId: replicaId((turn % 4) + 1), lasts: millis(171) });
       await session.runTo(seconds(1 + turn * 0.3));
     }
-    const { at, runHash } = await session.ask("hashNow");
+    const { at, runHash } = await session.query("hashNow");
     expect(runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, at).hash());
   });
 
   it("moves replicas onto a joining machine and off a leaving one", async () => {
     const session = await opened();
-    expect(await session.command({ kind: "addMachine" })).toMatchObject({ taken: true });
+    expect(await session.command({ kind: "addMachine" })).toMatchObject({ isAccepted: true });
     await session.step();
     await session.runTo(seconds(1.02));
     expect((await session.pull()).sharded?.moves).toMatchObject([{ to: 5, phase: "copies" }]);
     await session.runTo(seconds(2));
-    expect(await session.command({ kind: "removeMachine", machine: replicaId(1) })).toMatchObject({ taken: true });
-    expect(await session.command({ kind: "removeMachine", machine: replicaId(2) })).toMatchObject({ taken: true });
-    expect(await session.command({ kind: "removeMachine", machine: replicaId(3) })).toMatchObject({ taken: false });
+    expect(await session.command({ kind: "removeMachine", machine: replicaId(1) })).toMatchObject({ isAccepted: true });
+    expect(await session.command({ kind: "removeMachine", machine: replicaId(2) })).toMatchObject({ isAccepted: true });
+    expect(await session.command({ kind: "removeMachine", machine: replicaId(3) })).toMatchObject({
+      isAccepted: false,
+    });
     for (let steps = 0; steps < 5; steps += 1) await session.step();
     await session.runTo(seconds(4));
-    const there = await session.ask("hashNow");
+    const there = await session.query("hashNow");
     const kept = await session.inputs();
     expect(there.runHash).toBe(replay(kept.inputs, tinyDataset, seconds(4)).hash());
     const { sharded } = await session.pull();
@@ -104,7 +109,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     await session.seek(seconds(1.03));
     expect((await session.pull()).runHash).toBe(replay(kept.inputs, tinyDataset, seconds(1.03)).hash());
     await session.runTo(seconds(4));
-    expect(await session.ask("hashNow")).toEqual(there);
+    expect(await session.query("hashNow")).toEqual(there);
   });
 
   it("matches a replay while replacing lost replicas, including after steps and seeks", async () => {
@@ -116,12 +121,12 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     await session.runTo(seconds(1.499));
     for (let steps = 0; steps < 20; steps += 1) await session.step();
     await session.runTo(seconds(2.5));
-    const there = await session.ask("hashNow");
+    const there = await session.query("hashNow");
     expect((await session.pull()).sharded?.rebuilt).toHaveLength(2);
     expect(there.runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(2.5)).hash());
     await session.seek(seconds(1.55));
     await session.runTo(seconds(2.5));
-    expect(await session.ask("hashNow")).toEqual(there);
+    expect(await session.query("hashNow")).toEqual(there);
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10].slice(0, caseCount(10, 1)))(
@@ -130,7 +135,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
       const run = runSelfHealingFuzz(seed, 12);
       const session = await opened({ ...inputs, config: healingConfig(seed), commands: run.commands });
       await session.runTo(run.at);
-      expect((await session.ask("hashNow")).runHash).toBe(run.hash());
+      expect((await session.query("hashNow")).runHash).toBe(run.hash());
     },
   );
 
@@ -144,8 +149,11 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     await session.runTo(seconds(3.2));
     const frame = await session.pull();
     expect(frame.runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(3.2)).hash());
-    expect(frame.gameDay).toMatchObject({ plan, struck: 5 });
-    const { allShards } = aggregateShards(frame, present(frame.sharded, "a store"), { ...frame, allShards: undefined });
+    expect(frame.randomFaults).toMatchObject({ plan, faultCount: 5 });
+    const { allShards } = aggregateShards(frame, assertDefined(frame.sharded, "a store"), {
+      ...frame,
+      allShards: undefined,
+    });
     expect(allShards?.marks.slice(0, 2).map((mark) => describeTimelineMark(mark, { leaderships: [] }))).toEqual([
       expect.stringMatching(/^You started random faults: kill a machine/),
       expect.stringMatching(/^Random fault: m\d is killed/),
@@ -157,7 +165,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     await session.command({ kind: "restartAll", lasts: millis(100), caughtUp: true, leaderLast: true, handOver: true });
     for (let steps = 0; steps < 5; steps += 1) await session.step();
     await session.runTo(seconds(2.5));
-    const { runHash } = await session.ask("hashNow");
+    const { runHash } = await session.query("hashNow");
     expect(runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(2.5)).hash());
   });
 
@@ -173,7 +181,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const own = { ...inputs, config: slow };
     const session = await opened(own);
     await session.runTo(seconds(2.5));
-    expect((await session.ask("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
+    expect((await session.query("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
   });
 
   it.each((["leastBusy", "random"] as const).slice(0, caseCount(2, 1)))(
@@ -187,7 +195,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
       };
       const session = await opened(own);
       await session.runTo(seconds(2.5));
-      expect((await session.ask("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
+      expect((await session.query("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
     },
   );
 
@@ -210,7 +218,9 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     await session.showShard(1);
     const { sharded, replicas, config: own } = await session.pull();
     expect(
-      sharded?.shards.map(({ copies }) => copies.map(({ machine, alive }) => (alive ? machine : -Number(machine)))),
+      sharded?.shards.map(({ replicas: copies }) =>
+        copies.map(({ machine, alive }) => (alive ? machine : -Number(machine))),
+      ),
     ).toEqual([
       [1, -2, 3],
       [-2, 3, 4],
@@ -219,7 +229,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     expect(replicas.map(({ alive }) => alive)).toEqual([false, true, true]);
     expect(own.shards).toBeUndefined();
     expect(await session.command({ kind: "promote", replicaId: replicaId(3) })).toMatchObject({
-      taken: false,
+      isAccepted: false,
       problem: { field: "shard" },
     });
   });

@@ -22,14 +22,14 @@ const toFile = (content: RunContent): object => JSON.parse(runToScenarioText(con
 async function expectExact(here: HeadlessPage, there: HeadlessPage): Promise<RunContent> {
   const { content } = await pauseAndCaptureRun(here);
   const link = contentFromLink(roundTripDocument(contentToShare(content)));
-  const saved = roundTripDocument({ ...content, reached: seconds(1) });
+  const saved = roundTripDocument({ ...content, furthestAt: seconds(1) });
   for (const opened of [link, saved]) {
     expect(await openRunContent(there, opened, false)).toEqual({ isOpen: true, hash: "same" });
-    expect((await pauseAndCaptureRun(there)).content.place).toEqual(content.place);
+    expect((await pauseAndCaptureRun(there)).content.moment).toEqual(content.moment);
   }
   const scenario = compileRun(toFile(content));
-  expect(runScenario(scenario).report.runHash, "sim").toBe(content.place.hash);
-  expect((await runScenarioOverChannels(scenario)).report.runHash, "over channels").toBe(content.place.hash);
+  expect(runScenario(scenario).report.runHash, "sim").toBe(content.moment.hash);
+  expect((await runScenarioOverChannels(scenario)).report.runHash, "over channels").toBe(content.moment.hash);
   return content;
 }
 
@@ -45,9 +45,9 @@ describe.each([
     const between = await session.pull();
     await session.command({ kind: "restart", replicaId: replicaId(1) });
     const afterBoth = await session.pull();
-    await session.seek({ shard: 0, at: INSTANT, sequence: between.travelled.fact });
+    await session.seek({ shard: 0, at: INSTANT, sequence: between.extent.lastSequence });
     const content = await expectExact(here, there);
-    expect(content.place.hash).toBe(between.runHash);
+    expect(content.moment.hash).toBe(between.runHash);
     const runWith = (hash: string | undefined) => runScenario(compileRun({ ...toFile(content), hash }));
     expect(runWith(undefined).report.runHash).toBe(afterBoth.runHash);
     expect(runWith("0123456789abcdef").state.commands).toHaveLength(2);
@@ -86,9 +86,9 @@ describe.each([
       }
     }
     await session.seek(before);
-    const { fact } = (await session.pull()).travelled;
+    const { lastSequence } = (await session.pull()).extent;
     for (let step = 1; step <= steps + 1; step += 1) {
-      await session.seek({ shard: 0, at: INSTANT, sequence: fact + step });
+      await session.seek({ shard: 0, at: INSTANT, sequence: lastSequence + step });
       await expectExact(here, there);
     }
   });
@@ -98,9 +98,9 @@ it("opens a link of version 0.6 in which a pause has ended in only one shard", a
   const inputs = compileInputs({ ...SHARDS, actions: [{ at: "500ms", do: "pause", machine: "m1", lasts: "100ms" }] });
   const run = replay(inputs, datasetByName(inputs.config.workload.dataset), micros(INSTANT - 1));
   run.step();
-  const place = { at: run.at, events: run.totalEvents, hash: run.hash() };
+  const moment = { at: run.at, events: run.totalEvents, hash: run.hash() };
   run.alignShards?.();
-  expect(run.hash()).not.toBe(place.hash);
-  const content = { ...createPausedRunContent(inputs, INSTANT), place };
+  expect(run.hash()).not.toBe(moment.hash);
+  const content = { ...createPausedRunContent(inputs, INSTANT), moment };
   expect(await openRunContent(await createHeadlessPage(), content, false)).toEqual({ isOpen: true, hash: "same" });
 });

@@ -27,13 +27,15 @@ async function leftOut(session: HostedSession): Promise<LeftOut> {
     [[], [], []],
   ];
   for (const { drafts } of datasetByName("products").items.slice(0, 60)) {
-    const { truth, answers } = await session.ask("search", drafts[0]?.embedding ?? new Float32Array(), 5);
+    const { trueNearest, answers } = await session.query("search", drafts[0]?.embedding ?? new Float32Array(), 5);
     for (const [slot, answer] of answers.entries()) {
       const { neighbours, unanswered = [] } = answer;
       const answered = new Set(neighbours.map(({ id }) => id));
-      absent[slot]?.push(...truth.filter(({ id }) => !answered.has(id)).map(({ id }) => id));
+      absent[slot]?.push(...trueNearest.filter(({ id }) => !answered.has(id)).map(({ id }) => id));
       held[slot]?.push(...unanswered);
-      skipped[slot]?.push(...truth.flatMap(({ id, score }) => (isMissedByIndex(answer, id, 5, score) ? [id] : [])));
+      skipped[slot]?.push(
+        ...trueNearest.flatMap(({ id, score }) => (isMissedByIndex(answer, id, 5, score) ? [id] : [])),
+      );
     }
   }
   return { absent, held, skipped };

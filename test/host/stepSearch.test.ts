@@ -16,7 +16,7 @@ it("finds the previous step when no step follows the last checkpoint", async () 
   const timeline = new Timeline(inputs, dataset, 1);
   const replay = timeline.replayTo(seconds(1));
   replay.advance();
-  timeline.look(replay.run);
+  timeline.checkpointIfDue(replay.run);
   expect(timeline.size.checkpoints).toBe(1);
   const watch = (run: Run) => {
     const tracer = new StepTracer(run, { shard: 0 });

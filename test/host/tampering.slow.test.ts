@@ -16,7 +16,7 @@ async function hashWith(relay: MessageInterceptor): Promise<string> {
   await session.open(defaultInputs(), FIRST_RUN_START_TIME);
   await session.runTo(END);
   expect((await session.pull()).failure).toBeUndefined();
-  return (await session.ask("hashNow")).runHash;
+  return (await session.query("hashNow")).runHash;
 }
 
 let untouched: Promise<string> | undefined;
@@ -143,7 +143,7 @@ describe("the run hash", () => {
     onTestFinished(() => plain.close());
     await plain.pause();
     await plain.open(defaultInputs(), END);
-    expect(await untouchedHash()).toBe((await plain.ask("hashNow")).runHash);
+    expect(await untouchedHash()).toBe((await plain.query("hashNow")).runHash);
   });
 
   it.each(changes)("changes with %s", async (_what, { relay, done }) => {

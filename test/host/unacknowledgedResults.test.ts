@@ -26,7 +26,7 @@ it.each([7, 47])("replicas with unacknowledged writes still have full recall, se
   expect(recalls.at(-1)?.at).toBe(seconds(9));
   let absent = 0;
   for (const { drafts } of datasetByName("products").items.slice(0, 60)) {
-    const comparison = await session.ask("search", drafts[0]?.embedding ?? new Float32Array(), 5);
+    const comparison = await session.query("search", drafts[0]?.embedding ?? new Float32Array(), 5);
     const { columns, rows } = buildSearchTable(comparison);
     for (const column of columns.slice(0, 2)) {
       expect(column.recall, summarizeSearchFaults(column)).toBe(5);

@@ -19,12 +19,12 @@ function aThread() {
   const kept: { vectors: readonly Float32Array[] } = { vectors: [] };
   const thread = new WorkerDatasets({ adopt: (vectors) => (kept.vectors = [...vectors]) });
   const open = (table: LoadedTable, isOpen = true) =>
-    thread.during({ dataset: table.data }, table, async () => {
+    thread.retainDuring({ dataset: table.data }, table, async () => {
       thread.content(table.data);
       return isOpen;
     });
   const openProducts = (isOpen = true) =>
-    thread.during({ dataset: "products" }, undefined, async () => {
+    thread.retainDuring({ dataset: "products" }, undefined, async () => {
       thread.content("products");
       return isOpen;
     });
@@ -74,7 +74,7 @@ describe("imported vectors in the simulation worker", () => {
   it("are unloaded when opening throws", async () => {
     const { thread } = aThread();
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
-    const broken = thread.during({ dataset: table.data }, table, () => Promise.reject(new Error("no run")));
+    const broken = thread.retainDuring({ dataset: table.data }, table, () => Promise.reject(new Error("no run")));
     await expect(broken).rejects.toThrow("no run");
     expect(isDatasetInMemory(table.data)).toBe(false);
   });
@@ -83,7 +83,7 @@ describe("imported vectors in the simulation worker", () => {
     const { thread, openProducts } = aThread();
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     let arrive: (isOpen: boolean) => void = () => undefined;
-    const opening = thread.during(
+    const opening = thread.retainDuring(
       { dataset: table.data },
       table,
       () => new Promise<boolean>((resolve) => (arrive = resolve)),

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { ABANDONED_TASK_TIMEOUT_MS, WorkerPool } from "../../src/host/workerPool.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -81,7 +81,7 @@ it("keeps order, fairness and capacity while tasks are aborted and workers fail"
       const listLive = () => workers.filter(({ state }) => state === "alive" || state === "failed");
       const isAbandoned = ({ current }: FakeWorker) => current !== undefined && owners.get(current.task)?.aborted;
       for (const { kind, target, count } of steps) {
-        const caller = present(callers[target], "a caller");
+        const caller = assertDefined(callers[target], "a caller");
         const worker = listLive()[target % capacity];
         const task = worker?.current?.task;
         if (kind === "submit") {

@@ -1,7 +1,7 @@
 // Runs the session contract in real workers, and tests recovery from worker failures.
 
 import { afterAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -86,7 +86,7 @@ describe("the page's session", () => {
     const session = await aPage();
     expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
     const frame = await session.pull();
-    expect(frame).toMatchObject({ playing: true, playbackRate: 1, failure: undefined });
+    expect(frame).toMatchObject({ isPlaying: true, playbackRate: 1, failure: undefined });
     expect(findLeader(frame)).toMatchObject({ replicaId: 1, status: { currentTerm: 1 } });
     await pullUntil(session, ({ virtualNow }) => virtualNow > FIRST_RUN_START_TIME);
   });
@@ -117,11 +117,11 @@ describe("the page's session", () => {
   it("reports a failed replica worker and can reopen the run", async () => {
     const session = await aPage();
     live.raiseError("r2", "out of memory");
-    const { failure, playing } = await pullUntilFailure(session);
+    const { failure, isPlaying } = await pullUntilFailure(session);
     expect(failure).toMatchObject({ replicaId: 2, seed: 47, message: "r2: out of memory" });
     expect(failure?.trace.length).toBeGreaterThan(0);
-    expect(playing).toBe(false);
-    expect(await session.command({ kind: "heal" })).toMatchObject({ taken: false, problem: { field: "run" } });
+    expect(isPlaying).toBe(false);
+    expect(await session.command({ kind: "heal" })).toMatchObject({ isAccepted: false, problem: { field: "run" } });
     await session.open(defaultInputs(), FIRST_RUN_START_TIME);
     await pullUntil(session, ({ virtualNow }) => virtualNow > seconds(5.1));
     expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
@@ -133,25 +133,25 @@ describe("the page's session", () => {
     await session.command({ kind: "crash", replicaId: replicaId(3) });
     await session.runTo(seconds(6));
     const last = await session.pull();
-    const holdings = await session.ask("holdings", INITIAL_HOLDINGS_CURSOR);
+    const holdings = await session.query("holdings", INITIAL_HOLDINGS_CURSOR);
     live.raiseError("event loop", "out of memory");
     expect(live.names).toEqual([]);
     const frame = await session.pull();
-    expect(frame).toMatchObject({ virtualNow: last.virtualNow, playing: false, replicas: last.replicas, events: [] });
+    expect(frame).toMatchObject({ virtualNow: last.virtualNow, isPlaying: false, replicas: last.replicas, events: [] });
     expect(frame.failure).toMatchObject({ replicaId: undefined, message: "the event loop: out of memory" });
-    await expect(session.ask("search", new Float32Array(256).fill(1), 3)).rejects.toThrow("out of memory");
+    await expect(session.query("search", new Float32Array(256).fill(1), 3)).rejects.toThrow("out of memory");
     await session.step();
-    expect(await session.command({ kind: "heal" })).toMatchObject({ taken: false, problem: { field: "run" } });
+    expect(await session.command({ kind: "heal" })).toMatchObject({ isAccepted: false, problem: { field: "run" } });
     const { inputs, at } = await session.inputs();
     await session.setPlaybackRate(0.5);
     await session.open(inputs, at);
     expect(live.names).toEqual(["event loop", "r1", "r2"]);
-    expect(await session.pull()).toMatchObject({ playing: false, playbackRate: 0.5, failure: undefined });
-    expect(await session.ask("hashNow")).toEqual({ at: last.virtualNow, runHash: last.runHash });
+    expect(await session.pull()).toMatchObject({ isPlaying: false, playbackRate: 0.5, failure: undefined });
+    expect(await session.query("hashNow")).toEqual({ at: last.virtualNow, runHash: last.runHash });
     // The new worker must resend everything.
-    const anew = await session.ask("holdings", holdings.known);
-    expect(anew.known.epoch).not.toBe(holdings.known.epoch);
-    expect(anew.news).toEqual(holdings.news);
+    const anew = await session.query("holdings", holdings.cursor);
+    expect(anew.cursor.epoch).not.toBe(holdings.cursor.epoch);
+    expect(anew.updates).toEqual(holdings.updates);
   });
 
   it.runIf(isLongSuite)(
@@ -168,7 +168,7 @@ describe("the page's session", () => {
       };
       await session.open(given, FIRST_RUN_START_TIME);
       await session.runTo(seconds(6));
-      const leader = present(findLeader(await session.pull()), "a leader").replicaId;
+      const leader = assertDefined(findLeader(await session.pull()), "a leader").replicaId;
       await session.command({ kind: "crash", replicaId: leader });
       await session.runTo(seconds(7));
       await session.command({ kind: "restart", replicaId: leader });
@@ -181,7 +181,7 @@ describe("the page's session", () => {
       await session.runTo(seconds(8));
       const next = replicaId(leader === 3 ? 1 : leader + 1);
       await session.command({ kind: "crash", replicaId: next });
-      const [cached, hash] = [await session.inputs(), await session.ask("hashNow")];
+      const [cached, hash] = [await session.inputs(), await session.query("hashNow")];
       const aims = cached.inputs.commands.map(({ command }) => (command.kind === "aimed" ? command.aim : command.kind));
       expect(aims.slice(0, 3)).toEqual(["random", "leader", "partition"]);
       expect(cached.inputs.commands[1]?.command).toMatchObject({ was: leader });
@@ -190,10 +190,10 @@ describe("the page's session", () => {
       expect(await session.inputs()).toEqual(cached);
       await session.open(cached.inputs, cached.at);
       expect(await session.inputs()).toEqual(cached);
-      expect(await session.ask("hashNow")).toEqual(hash);
+      expect(await session.query("hashNow")).toEqual(hash);
       // A new run ID tells the UI to discard its state from the dead worker.
       expect((await session.pull()).runId).toBeGreaterThan(runId);
-      expect(await session.command({ kind: "restart", replicaId: leader })).toMatchObject({ taken: true });
+      expect(await session.command({ kind: "restart", replicaId: leader })).toMatchObject({ isAccepted: true });
     },
   );
 
@@ -206,10 +206,10 @@ describe("the page's session", () => {
       for (const at of crashAt) {
         const frame = await pullUntil(session, ({ virtualNow }) => virtualNow >= at);
         frames += 1;
-        const { replicaId: leader } = present(findLeader(frame), "a leader");
-        expect(await session.command({ kind: "crash", replicaId: leader })).toMatchObject({ taken: true });
+        const { replicaId: leader } = assertDefined(findLeader(frame), "a leader");
+        expect(await session.command({ kind: "crash", replicaId: leader })).toMatchObject({ isAccepted: true });
         await pullUntil(session, (later) => findLeader(later) !== undefined);
-        expect(await session.command({ kind: "restart", replicaId: leader })).toMatchObject({ taken: true });
+        expect(await session.command({ kind: "restart", replicaId: leader })).toMatchObject({ isAccepted: true });
         await expectReplayable(session);
       }
       return { frames };
@@ -288,14 +288,14 @@ describe("a sharded cluster", () => {
     const config = shardedTestConfig(3, { count: 4, machines: 4 });
     const inputs: RunInputs = { modelVersion: MODEL_VERSION, config, commands: [] };
     live.loseNext("m2");
-    const session = await openSession({ inputs, at: seconds(1), plays: false });
+    const session = await openSession({ inputs, at: seconds(1), startsPlaying: false });
     onTestFinished(() => session.close());
     expect(live.names).toEqual(["event loop", "m1", "m2", "m3", "m4"]);
     await session.runTo(seconds(1.5));
     await session.command({ kind: "crash", replicaId: replicaId(4) });
     expect(live.names).toEqual(["event loop", "m1", "m2", "m3"]);
     const { sharded } = await session.pull();
-    const down = sharded?.shards.flatMap(({ copies }) => copies).filter(({ alive }) => !alive);
+    const down = sharded?.shards.flatMap(({ replicas }) => replicas).filter(({ alive }) => !alive);
     expect(down?.map(({ machine }) => machine)).toEqual([4, 4, 4]);
     await session.runTo(seconds(2.5));
     await session.command({ kind: "restart", replicaId: replicaId(4) });
@@ -305,7 +305,7 @@ describe("a sharded cluster", () => {
     await session.command({ kind: "removeMachine", machine: replicaId(1) });
     await session.runTo(seconds(6));
     expect(live.names).toEqual(["event loop", "m2", "m3", "m4", "m5"]);
-    const { runHash } = await session.ask("hashNow");
+    const { runHash } = await session.query("hashNow");
     const cached = await session.inputs();
     expect(runHash).toBe(replay(cached.inputs, datasetByName(config.workload.dataset), seconds(6)).hash());
   });

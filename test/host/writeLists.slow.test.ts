@@ -1,7 +1,7 @@
 // The list of lost and failed writes agrees with the counters, under every protocol and with or without shards.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { systemClock } from "../../src/host/realClock.ts";
@@ -38,7 +38,7 @@ function readCounters({ state }: Run["clusters"][number]) {
 
 function countListed({ lost, failed }: WriteList) {
   return Object.fromEntries([
-    ...["lost", "doomed", "stranded"].map((name) => [name, lost.filter(({ fate }) => fate === name).length]),
+    ...["lost", "doomed", "stranded"].map((name) => [name, lost.filter(({ outcome }) => outcome === name).length]),
     ...FAILURE_STEPS.map((step) => [step, failed.filter(({ outcome }) => outcome === step).length]),
   ]);
 }
@@ -93,7 +93,7 @@ it("names the cause of each write, and leaves out the clients that the drill ign
   const inputs = compileInputs({ cluster: { mode: "async", controller: { failoverAfter: "3s" } }, actions });
   const { reader, runTo } = prepare(inputs);
   const { lost, failed } = await reader.read(inputs, runTo(9_000), {});
-  expect(lost.at(-1)).toMatchObject({ fate: "lost", cause: "isolatedLeader", client: 101 });
+  expect(lost.at(-1)).toMatchObject({ outcome: "lost", cause: "isolatedLeader", client: 101 });
   expect(failed.at(-1)).toMatchObject({ cause: "leaderTimeout" });
   expect((await reader.read(inputs, runTo(9_000), { omittedClients: ["c2", "c3"] })).failed).toEqual([]);
 });
@@ -104,7 +104,7 @@ it("keeps the newest writes of a long outage, including those that were never se
   const { reader, runTo } = prepare(inputs);
   const { failed } = await reader.read(inputs, runTo(5_000), {});
   expect(failed).toHaveLength(MAX_LISTED_WRITES);
-  expect(present(failed[0], "a write").ended.at).toBeGreaterThan(seconds(4));
+  expect(assertDefined(failed[0], "a write").ended.at).toBeGreaterThan(seconds(4));
   expect(failed.map(({ outcome }) => outcome)).toContain("skipped");
 });
 

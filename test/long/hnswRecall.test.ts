@@ -19,7 +19,7 @@ function recall(all: readonly Item[], seed: number): number {
   const [queries, items] = [all.slice(0, QUERIES), all.slice(QUERIES)];
   const kernels = compileSimdKernel() ?? scalarKernel;
   const graph = new HnswGraph(kernels(), DIMENSION, { m: 16, efConstruction: 128 });
-  graph.follow(createJournal(items, rngStream(seed, 1)).insertions, Number.POSITIVE_INFINITY);
+  graph.syncWith(createJournal(items, rngStream(seed, 1)).insertions, Number.POSITIVE_INFINITY);
   const matrix = new ItemMatrix(kernels(), items);
   let hits = 0;
   for (const { embedding } of queries) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
 import { fuzzSeeds, RULE_FUZZ_PLANS } from "../support/safetyRuleFuzzing.ts";
 
-const table = VIOLATIONS_WITHOUT_RULE.map(({ rule, breaks }) => ({ rule, known: breaks[0] }));
+const table = VIOLATIONS_WITHOUT_RULE.map(({ rule, violates }) => ({ rule, known: violates[0] }));
 
 describe("every rule, over many more seeds", () => {
   it.each(table)("disabling $rule violates $known but no remaining guarantee", ({ rule, known }) => {

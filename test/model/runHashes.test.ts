@@ -1,7 +1,7 @@
 // Golden run hashes, which catch unintended changes in behaviour. With legacy options, each run must have its hash from
 // model version 3, unless a listed bug fix changed it.
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -108,7 +108,7 @@ const smallRuns: Readonly<Record<string, SmallRun>> = {
       run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-01" } });
       run.runFor(millis(2_500));
       run.command({ kind: "heal" });
-      run.command({ kind: "retry", requestId: present(run.state.writes[0], "a write").requestId });
+      run.command({ kind: "retry", requestId: assertDefined(run.state.writes[0], "a write").requestId });
       run.runFor(millis(500));
     },
   },
@@ -274,11 +274,11 @@ const tried = [...runs.keys()].filter((name) => isLongSuite || !SLOW_RUNS.has(na
 
 describe("run hashes", () => {
   it.each(Object.keys(now))("%s: with current defaults", (name) => {
-    expect(present(runs.get(name), "a run")("now")).toBe(now[name]);
+    expect(assertDefined(runs.get(name), "a run")("now")).toBe(now[name]);
   });
 
   it.each(tried)("%s: with legacy options", (name) => {
-    const hash = present(runs.get(name), "a run")("before");
+    const hash = assertDefined(runs.get(name), "a run")("before");
     expect(hash).toBe(corrected[name]?.hash ?? model3[name]);
   });
 

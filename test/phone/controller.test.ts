@@ -1,6 +1,6 @@
 // Checks what the lecturer's page and a phone show of a run with a controller.
 import { expect, it, onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { createOrderCommand } from "../../src/data/classroom/phoneOrders.ts";
 import { PHONE_SEARCHES } from "../../src/data/classroom/phoneSearches.ts";
@@ -60,7 +60,7 @@ it("sketches the in-sync set and an isolated controller", async () => {
 
 it("names the awaited follower on the order card and the receipt until the leader gives up on it", async () => {
   const { session, follow } = await lecture([{ at: "1s", do: "pause", replica: "r2" }]);
-  await session.command(present(createOrderCommand((await session.pull()).config, 1, 0), "an order"));
+  await session.command(assertDefined(createOrderCommand((await session.pull()).config, 1, 0), "an order"));
   const readAt = async (at: number) => {
     await session.runTo(seconds(at));
     const { order } = await buildShopScreen(await follow(), 1, {
@@ -69,7 +69,7 @@ it("names the awaited follower on the order card and the receipt until the leade
       isTold: false,
     });
     const { receipts, replicas } = extractFrameState(createEmptyRunState(), await session.pull());
-    return [order?.title, order?.note, describeReceiptReplication(present(receipts[0], "a receipt"), replicas)];
+    return [order?.title, order?.note, describeReceiptReplication(assertDefined(receipts[0], "a receipt"), replicas)];
   };
   expect(await readAt(1.3)).toEqual([
     "Order sent.",

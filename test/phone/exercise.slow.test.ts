@@ -1,6 +1,6 @@
 // Tests a class exercise from the phone's submission to the projector's summary.
 import { expect, it, vi } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { validateLesson } from "../../src/cli/validateLesson.ts";
 import type { ExercisePress, OfferedExercise, Roster } from "../../src/data/classroom/classMessages.ts";
 import { lecturerRequestSchema } from "../../src/data/classroom/classMessages.ts";
@@ -74,9 +74,9 @@ function setUpExercise() {
     const sent = lecturerRequestSchema.parse(
       JSON.parse(JSON.stringify({ kind: "turn", turn: buildPhoneExercise(store.getState()) })),
     );
-    return present(sent.kind === "turn" ? (sent.turn ?? undefined) : undefined, "an offered turn");
+    return assertDefined(sent.kind === "turn" ? (sent.turn ?? undefined) : undefined, "an offered turn");
   };
-  return { store, offered, turn: () => present(getProjectedExercise(store.getState()), "a turn") };
+  return { store, offered, turn: () => assertDefined(getProjectedExercise(store.getState()), "a turn") };
 }
 
 function rosterOf(turn: string, presses: readonly ExercisePress[]): Roster {
@@ -94,11 +94,11 @@ function spreadPresses(count: number): readonly ExercisePress[] {
 
 it("gives the same hash and metrics on the phone, in the chart and on the stage", async () => {
   const { offered, turn } = setUpExercise();
-  const { placed } = turn();
+  const { scheduled } = turn();
   const presses = spreadPresses(caseCount(80, 5));
   const ofPage = await measureExercisesInline(
-    presses.map((press) => inputsWithPress(placed, press)),
-    toMeasurementPlan(placed),
+    presses.map((press) => inputsWithPress(scheduled, press)),
+    toMeasurementPlan(scheduled),
   );
   const unpressed = simulateExercise({ turn: offered(), press: undefined }).readings;
   for (const [at, press] of presses.slice(0, caseCount(80, 2)).entries()) {
@@ -106,10 +106,10 @@ it("gives the same hash and metrics on the phone, in the chart and on the stage"
     expect({ readings, hash }).toEqual(ofPage[at]);
     // The phone showed these readings before the student acted.
     expect(readings.slice(0, press.step)).toEqual(unpressed.slice(0, press.step));
-    const { inputs, scenes, until } = buildPressReplay(placed, press, scenario.lesson.until);
-    const end = present((await planInline(inputs, scenes, until)).at(-1), "the outcome");
+    const { inputs, scenes, until } = buildPressReplay(scheduled, press, scenario.lesson.until);
+    const end = assertDefined((await planInline(inputs, scenes, until)).at(-1), "the outcome");
     expect(end.provided).toEqual(readings.at(-1));
-    expect(replay(inputs, datasetByName("products"), present(end.at, "its instant")).hash()).toBe(hash);
+    expect(replay(inputs, datasetByName("products"), assertDefined(end.at, "its instant")).hash()).toBe(hash);
   }
   expect(new Set(ofPage.slice(0, 5).map(({ hash }) => hash)).size).toBe(5);
 });
@@ -151,8 +151,8 @@ it("keeps its submissions and stays closed after a reload", () => {
   const { store, turn } = setUpExercise();
   recordSubmissions(store, rosterOf(turn().id, spreadPresses(5)));
   handleExerciseInput(store, "nextScene");
-  const lecture = present(store.getState().lecture, "a lecture");
-  const left = present(parseSavedLecture(serializeLecture(store.getState(), lecture, 0), 0), "a saved lecture");
+  const lecture = assertDefined(store.getState().lecture, "a lecture");
+  const left = assertDefined(parseSavedLecture(serializeLecture(store.getState(), lecture, 0), 0), "a saved lecture");
   expect(restoreExercises(left)).toEqual({ [turn().id]: { presses: turn().presses, outcomes: {}, isRevealed: true } });
 });
 
@@ -200,7 +200,7 @@ it("draws the cluster on the phone, and never submits a practice run", () => {
   const turn = setUpExercise().offered();
   const simulate = (player: ExerciseState) => ({
     ...player,
-    played: simulateExercise(present(buildExerciseRequest(player), "a request")),
+    simulation: simulateExercise(assertDefined(buildExerciseRequest(player), "a request")),
   });
   const sides = (player: ExerciseState) =>
     buildExerciseScreen(player, turn, false).cluster.map((side) =>
@@ -227,7 +227,7 @@ it("lets a phone act once, at the step on screen, and resends until the server c
     applyExerciseEvent(player, { kind: "turn", turn: { ...turn, isOpen }, press });
   const computed = (player: ExerciseState) => ({
     ...player,
-    played: simulateExercise(present(buildExerciseRequest(player), "a wish")),
+    simulation: simulateExercise(assertDefined(buildExerciseRequest(player), "a wish")),
   });
   const ticked = (player: ExerciseState, ticks: number): ExerciseState =>
     ticks === 0 ? player : ticked(advanceExercise(player), ticks - 1);
@@ -241,14 +241,14 @@ it("lets a phone act once, at the step on screen, and resends until the server c
   expect(getUnsentAction(told(pressed, press))).toBeUndefined();
   // First the server restarts, and then the browser discards the tab.
   expect(getUnsentAction(told(told(pressed, press), null))?.press).toEqual(press);
-  const back = computed(told(createExerciseState(pressed.own), null));
+  const back = computed(told(createExerciseState(pressed.ownAction), null));
   expect(getUnsentAction(back)?.press).toEqual(press);
-  expect(buildExerciseScreen(back, turn, false).more).toMatch(
+  expect(buildExerciseScreen(back, turn, false).subtitle).toMatch(
     /^At the end, orders lost:\s\d+, orders refused:\s\d+\.$/,
   );
   const late = told(back, null, false);
   expect(getUnsentAction(late)).toBeUndefined();
-  expect(buildExerciseScreen(late, { ...turn, isOpen: false }, false).foot).toContain("not on the projector");
+  expect(buildExerciseScreen(late, { ...turn, isOpen: false }, false).footer).toContain("not on the projector");
   const idle = ticked(toggleExercisePlayback(ready), 200);
   expect([getUnsentAction(idle)?.press, idle.step]).toEqual([{ action: null, step: 0 }, turn.steps]);
 });

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
-import { after, micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, micros, millis, seconds } from "../../src/base/units.ts";
 import { MAX_FOLLOWED_EVENTS, MAX_FOLLOWED_LINK_LENGTH } from "../../src/data/classroom/limits.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { whyPhonesCannotFollow } from "../../src/data/link/followedRun.ts";
@@ -24,9 +24,9 @@ async function lecturer() {
   await session.pause();
   const inputs = defaultInputs();
   await session.open(inputs, seconds(1));
-  const now = async () => (await session.ask("progress")).at;
+  const now = async () => (await session.query("progress")).at;
   const deeds = {
-    on: async () => session.runTo(after(await now(), millis(300))),
+    on: async () => session.runTo(addTime(await now(), millis(300))),
     back: async () => session.seek(micros(Math.floor((await now()) * 0.8))),
     step: () => session.step(),
     stepBack: () => session.stepBack(),

@@ -1,6 +1,6 @@
 // Checks that the shop on each phone agrees with the projector's summary. Each side simulates the run independently.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { millis } from "../../src/base/units.ts";
 import type { PhoneShopState } from "../../src/data/classroom/classMessages.ts";
 import { MAX_FOLLOWED_LINK_LENGTH, MAX_PHONES } from "../../src/data/classroom/limits.ts";
@@ -44,7 +44,7 @@ it("shows a stale price on as many phones as the projector reports, and marks it
   if (!query.ok) throw new Error(query.message);
   const crowds = groupPhonesByClient(
     frame,
-    await session.ask("search", query.vector, PHONE_SEARCH_RESULT_COUNT),
+    await session.query("search", query.vector, PHONE_SEARCH_RESULT_COUNT),
     numbersTo(20),
   );
   const headline = (isMarked: boolean) =>
@@ -56,17 +56,19 @@ it("shows a stale price on as many phones as the projector reports, and marks it
 
   const [follower, run] = [new RunFollower(), await buildFollowedRun(session)];
   const screenOf = async (number: number, isTold: boolean) =>
-    present(
+    assertDefined(
       (await handlePhoneRequest(follower, { run, number, shop: { ...shop, isTold }, search: undefined })).screen,
       "a shop",
     );
   const told = await Promise.all(numbersTo(20).map((number) => screenOf(number, true)));
-  expect(told.filter(({ rows }) => rows.some(({ mark }) => mark === "old"))).toHaveLength(6);
+  expect(told.filter(({ rows }) => rows.some(({ staleness }) => staleness === "old"))).toHaveLength(6);
   for (const [at, { price }] of crowds.shops.entries()) {
-    const { rows, foot } = await screenOf(at + 1, false);
+    const { rows, footer } = await screenOf(at + 1, false);
     expect(rows.find(({ name }) => name === crowds.product)?.price).toBe(price);
-    expect(rows.map(({ note, mark }) => note || mark)).toEqual(Array(PHONE_SEARCH_RESULT_COUNT).fill(undefined));
-    expect(foot).toBe(`Your client reads from r${at + 1}.`);
+    expect(rows.map(({ note, staleness }) => note || staleness)).toEqual(
+      Array(PHONE_SEARCH_RESULT_COUNT).fill(undefined),
+    );
+    expect(footer).toBe(`Your client reads from r${at + 1}.`);
   }
   expect(follower.follow(run).run.hash()).toBe(frame.runHash);
 });
@@ -99,7 +101,7 @@ it("accepts one order per phone in the lesson on failover, and shows each phone 
   const phones = caseCount(MAX_PHONES, 80);
   const wishes = () => new Map(numbersTo(phones).map((number) => [number, number % 200]));
   const give = async (waiting: Map<number, number>) => {
-    const due = takeDueOrders(waiting, await session.pull(), await session.ask("progress"));
+    const due = takeDueOrders(waiting, await session.pull(), await session.query("progress"));
     for (const order of due) await session.command(order);
     return due.length;
   };
@@ -107,8 +109,8 @@ it("accepts one order per phone in the lesson on failover, and shows each phone 
   const orderOf = async (number: number) => {
     const run = await buildFollowedRun(session);
     expect(run.link.length).toBeLessThanOrEqual(MAX_FOLLOWED_LINK_LENGTH);
-    const { checked, screen } = await handlePhoneRequest(follower, { run, number, shop, search: undefined });
-    expect(checked?.check).toBe("same");
+    const { hashCheck, screen } = await handlePhoneRequest(follower, { run, number, shop, search: undefined });
+    expect(hashCheck?.check).toBe("same");
     return screen?.order;
   };
   await stopAt(0, "said");
@@ -126,11 +128,11 @@ it("accepts one order per phone in the lesson on failover, and shows each phone 
   await session.runTo(millis(11_000));
   expect(await orderOf(phones)).toMatchObject({ title: "Your order was lost.", note: "only r1 (down) has it" });
   await session.runTo(millis(12_900));
-  const progress = await session.ask("progress");
+  const progress = await session.query("progress");
   expect(countOrderOutcomes(progress)).toEqual({ given: phones, saved: 0, lost: phones });
   expect(await orderOf(1)).toMatchObject({
     title: "Your order was lost.",
-    more: expect.stringContaining(`${phones - 1} classmates lost theirs too.`),
+    subtitle: expect.stringContaining(`${phones - 1} classmates lost theirs too.`),
     note: "no replica has it",
   });
   // The lesson's text counts the phones' orders as well as its own forty.
@@ -145,14 +147,14 @@ it("reports a run hash mismatch, and an order that missed the run", () => {
   const mark = { at: 1, commands: 0, stand: null };
   const inRun = applyRunEvent(INITIAL_CUSTOMER_STATE, { kind: "run", run: { link: "", mark } });
   const open = applyRunEvent(inRun, { kind: "shop", shop: { ...shop, takesOrders: true } });
-  const checked = { check: "other", hash: null } as const;
-  const differs = applyWorkerResponse(applyWorkerResponse(open, { checked, screen: undefined }), {
-    checked: undefined,
+  const hashCheck = { check: "other", hash: null } as const;
+  const differs = applyWorkerResponse(applyWorkerResponse(open, { hashCheck, screen: undefined }), {
+    hashCheck: undefined,
     screen: undefined,
   });
-  expect(describeIdleScreen(differs).more).toContain("does not match");
-  expect([getUnsentHashCheck(differs), getUnsentHashCheck({ ...differs, reported: checked })]).toEqual([
-    checked,
+  expect(describeIdleScreen(differs).subtitle).toContain("does not match");
+  expect([getUnsentHashCheck(differs), getUnsentHashCheck({ ...differs, reportedCheck: hashCheck })]).toEqual([
+    hashCheck,
     undefined,
   ]);
   const missed = applyRunEvent({ ...open, order: { product: 1 } }, { kind: "shop", shop });

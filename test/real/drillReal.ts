@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { plural } from "../../src/base/formatText.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
@@ -69,7 +69,7 @@ async function main(args: readonly string[]): Promise<number> {
   warn([...new Set(columns.flatMap(({ warnings }) => warnings))].map(removeControlCharacters));
   if (request.predict !== undefined) {
     checkNewFile("predict", request.predict, batches);
-    const batch = present(batches[0], "a cluster");
+    const batch = assertDefined(batches[0], "a cluster");
     checkUnseen(request.predict, batch, RUNS_FOLDER);
     const file = saveNewFile("predict", request.predict, buildPrediction(batch, seeds));
     report(`Saved ${file}. Commit it, and then repeat this command with --record instead of --predict.`);
@@ -94,7 +94,7 @@ async function main(args: readonly string[]): Promise<number> {
     return 1;
   }
   if (request.record !== undefined)
-    report(`Saved ${saveNewFile("record", request.record, present(comparisons[0], "a cluster").recording)}.`);
+    report(`Saved ${saveNewFile("record", request.record, assertDefined(comparisons[0], "a cluster").recording)}.`);
   const exceeded = listExceededLimits({ clusters: comparisons.map(toCheckedCluster) }, request);
   for (const line of exceeded) report(line);
   return exceeded.length > 0 ? 3 : 0;

@@ -43,7 +43,7 @@ function runAt(inputs: RunInputs, to: SeekDestination): Run {
 }
 
 /** Returns the hash at the saved position, which may lie between simultaneous events. */
-function hashOf({ inputs, place: { at, events = 0 } }: RunContent): string {
+function hashOf({ inputs, moment: { at, events = 0 } }: RunContent): string {
   const run = runAt(inputs, at);
   return (run.totalEvents < events ? runAt(inputs, { totalEvents: totalEvents(events) }) : run).hash();
 }
@@ -62,11 +62,11 @@ async function scenarioIn(path: string) {
 describe("links", () => {
   it.each(links)("of model $model: $does", ({ model, link, time, replicas, runHash, branches }) => {
     const content = contentOf(readLink(link.replace("/#", "")));
-    const { inputs, place } = content;
+    const { inputs, moment } = content;
     expect(inputs.modelVersion).toBe(model);
-    expect(shown(place.at)).toBe(time);
+    expect(shown(moment.at)).toBe(time);
     expect(inputs.config.cluster.replicaCount).toBe(replicas);
-    expect(place.hash).toBe(runHash);
+    expect(moment.hash).toBe(runHash);
     expect(hashOf(content)).toBe(runHash);
     const others = content.branches.map((branch) => ({
       name: branch.name,
@@ -132,13 +132,13 @@ describe("scenario files", () => {
 it.each(ownVectors)("a model 5 run whose vector file needs legacy parsing: $has", async (run) => {
   const scenario = parseScenarioText(run.saved);
   if (!scenario.ok) throw new Error(scenario.problem);
-  const wanted = scenarioDataFile(scenario.value)?.digest;
+  const expectedDigest = scenarioDataFile(scenario.value)?.digest;
   const bytes = new TextEncoder().encode(run.text);
   const today = await readDataFile(run.name, bytes, {});
-  expect(today.ok && today.table.data.digest).not.toBe(wanted);
-  const read = await readDataFile(run.name, bytes, { wanted });
+  expect(today.ok && today.table.data.digest).not.toBe(expectedDigest);
+  const read = await readDataFile(run.name, bytes, { expectedDigest });
   if (!read.ok) throw new Error(read.problem.message);
-  expect(read.table.data.digest).toBe(wanted);
+  expect(read.table.data.digest).toBe(expectedDigest);
   registerLoadedTable(read.table);
   const inputs = scenarioToInputs(scenario.value);
   if (!inputs.ok) throw new Error(inputs.problem);
@@ -156,7 +156,10 @@ describe("a Windows-1252 vector file", () => {
 
   it.each(windows1252.runs)("keeps the hash of a run from Node.js $node", async ({ link, file, runHash }) => {
     const { dataset } = JSON.parse(file).workload;
-    const read = await readDataFile("prices.csv", bytes, { encoding: dataset.encoding, wanted: dataset.digest });
+    const read = await readDataFile("prices.csv", bytes, {
+      encoding: dataset.encoding,
+      expectedDigest: dataset.digest,
+    });
     if (!read.ok) throw new Error(read.problem.message);
     expect(read.table.data).toEqual(dataset);
     registerLoadedTable(read.table);

@@ -2,7 +2,7 @@
  * Seeded fault schedules with crashes, partitions, bad links and leadership transfers. The schedule is independent of
  * the replication mode, and ends by healing everything so that the cluster can converge.
  */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import {
   nextBelow,
@@ -13,7 +13,7 @@ import {
   rngStream,
   Stream,
 } from "../../src/base/rng.ts";
-import { after, type Micros, millis, ZERO } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import type { LinkQuality, ReplicationMode } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
@@ -37,7 +37,7 @@ interface Plan {
 
 /** Picks one of `choices` uniformly at random. */
 export function pick<T>(rng: RngState, choices: readonly T[]): T {
-  return present(choices[nextBelow(rng, choices.length)], "a choice");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
 }
 
 function crash(plan: Plan): Command | undefined {
@@ -57,7 +57,7 @@ function restart(plan: Plan): Command | undefined {
 
 function partition(plan: Plan): Command {
   const groups: Address[][] = [[], []];
-  for (const member of plan.members) present(groups[nextBelow(plan.rng, 2)], "a group").push(member);
+  for (const member of plan.members) assertDefined(groups[nextBelow(plan.rng, 2)], "a group").push(member);
   return { kind: "partition", groups: groups.filter((group) => group.length > 0) };
 }
 
@@ -75,7 +75,7 @@ function twoReplicas({ rng, replicas }: Plan): readonly [Address, Address] {
 function badQuality(rng: RngState): LinkQuality {
   const low = millis(nextBetween(rng, 1, 20));
   return {
-    latency: { kind: "uniform", low, high: after(low, millis(nextBetween(rng, 0, 40))) },
+    latency: { kind: "uniform", low, high: addTime(low, millis(nextBetween(rng, 0, 40))) },
     loss: nextChance(rng, 0.6) ? nextFraction(rng) * 0.25 : 0,
     duplication: nextChance(rng, 0.5) ? nextFraction(rng) * 0.3 : 0,
     reordering: nextChance(rng, 0.5) ? nextFraction(rng) : 0,
@@ -133,7 +133,7 @@ export function chaosCommands(seed: number, options: ChaosOptions): readonly Tim
   const commands: TimedCommand[] = [];
   // The first fault may come before the first election.
   for (let at = ZERO; ; ) {
-    at = after(at, millis(nextBetween(plan.rng, 20, 700)));
+    at = addTime(at, millis(nextBetween(plan.rng, 20, 700)));
     if (at >= until) break;
     const command = pickFault(plan);
     if (command !== undefined) commands.push({ at, command });

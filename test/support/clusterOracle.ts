@@ -3,7 +3,7 @@
  * narration.
  */
 
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, type ClientId, majorityOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, seconds } from "../../src/base/units.ts";
 import { writeTargets } from "../../src/model/client/state.ts";
@@ -40,7 +40,7 @@ export function parseReplicaIds(words: string): readonly ReplicaId[] {
 }
 
 export function parseFirstReplicaId(words: string): ReplicaId {
-  return present(parseReplicaIds(words)[0], `a server in “${words}”`);
+  return assertDefined(parseReplicaIds(words)[0], `a server in “${words}”`);
 }
 
 /** Records which replicas have had each write on disk, as sampled by `look`. */
@@ -53,7 +53,7 @@ export class DiskHistory {
 
   look({ state }: InlineRun): void {
     for (const { id, disk } of state.members) {
-      for (const stored of [...(disk.peerDisk?.versions.values() ?? [])].flat()) {
+      for (const stored of [...(disk.leaderlessDisk?.versions.values() ?? [])].flat()) {
         const known = this.#texts.get(stored.id);
         if (known === undefined) this.#texts.set(stored.id, new Set([stored]));
         else known.add(stored);
@@ -96,15 +96,15 @@ export class DiskHistory {
 
 /** Records the write quorum over time and at each replica's crash. Call `look` after every command. */
 export class QuorumHistory {
-  readonly #since: { readonly at: Micros; readonly copies: number }[] = [];
+  readonly #since: { readonly at: Micros; readonly quorumSize: number }[] = [];
   readonly #atDeath = new Map<ReplicaId, number>();
 
   look({ state }: InlineRun): void {
-    const copies = replicasToAcknowledge(currentClusterConfig(state));
-    if (this.#since.at(-1)?.copies !== copies) this.#since.push({ at: state.now, copies });
+    const quorumSize = replicasToAcknowledge(currentClusterConfig(state));
+    if (this.#since.at(-1)?.quorumSize !== quorumSize) this.#since.push({ at: state.now, quorumSize });
     for (const { id, alive } of state.members) {
       if (alive) this.#atDeath.delete(id);
-      else if (!this.#atDeath.has(id)) this.#atDeath.set(id, copies);
+      else if (!this.#atDeath.has(id)) this.#atDeath.set(id, quorumSize);
     }
   }
 
@@ -114,9 +114,9 @@ export class QuorumHistory {
 
   /** Every quorum size that applied during the interval. */
   between(from: Micros, to: Micros): readonly number[] {
-    return this.#since.flatMap(({ at, copies }, place) => {
+    return this.#since.flatMap(({ at, quorumSize }, place) => {
       const end = this.#since[place + 1]?.at ?? to;
-      return at <= to && end >= from ? [copies] : [];
+      return at <= to && end >= from ? [quorumSize] : [];
     });
   }
 }
@@ -172,7 +172,7 @@ export class ClusterOracle {
 
   /** The write quorum at the time that `id` crashed. */
   neededAtDeathOf(id: ReplicaId): number {
-    return present(this.#past.needs.atDeathOf(id), "a dead server");
+    return assertDefined(this.#past.needs.atDeathOf(id), "a dead server");
   }
 
   timesLed(id: ReplicaId): number {
@@ -238,11 +238,11 @@ export class ClusterOracle {
   }
 
   get hasCut(): boolean {
-    return [...this.run.state.network.links.values()].some(({ cut }) => cut);
+    return [...this.run.state.network.links.values()].some(({ isDisconnected }) => isDisconnected);
   }
 
   member(id: ReplicaId) {
-    return present(this.run.state.members[id - 1], "a server");
+    return assertDefined(this.run.state.members[id - 1], "a server");
   }
 
   isAlive(id: ReplicaId): boolean {
@@ -277,12 +277,14 @@ export class ClusterOracle {
         .filter((other) => other.id > id && regionOf(other.id) === regionOf(id))
         .map((other) => [id, other.id] as const),
     );
-    const shops = this.run.state.clients.map(({ id, home }) => [currentHomeReplica(this.run.state, home), id] as const);
+    const shops = this.run.state.clients.map(
+      ({ id, homeReplica }) => [currentHomeReplica(this.run.state, homeReplica), id] as const,
+    );
     return [...near, ...shops].filter(([a, b]) => this.isSlowLink(a, b)).length;
   }
 
   canVote(id: ReplicaId): boolean {
-    return this.isAwake(id) && !this.member(id).status.quarantined;
+    return this.isAwake(id) && !this.member(id).status.isQuarantined;
   }
 
   linked(a: Address, b: Address): boolean {
@@ -290,7 +292,9 @@ export class ClusterOracle {
   }
 
   carries(a: Address, b: Address): boolean {
-    return ![...this.run.state.network.links.values()].some((link) => link.from === a && link.to === b && link.cut);
+    return ![...this.run.state.network.links.values()].some(
+      (link) => link.from === a && link.to === b && link.isDisconnected,
+    );
   }
 
   reach(id: ReplicaId): readonly ReplicaId[] {
@@ -348,7 +352,7 @@ export class ClusterOracle {
   /** Whether the disk of `id` has every entry that the leader's log had when `id` restarted. */
   hasEntriesFromBeforeRestart(id: ReplicaId): boolean {
     const { disk } = this.member(id);
-    return this.member(present(this.leaders[0], "a leader")).disk.entries.every(
+    return this.member(assertDefined(this.leaders[0], "a leader")).disk.entries.every(
       ({ index, term, appendedAt }) =>
         appendedAt >= this.#restartedAt(id) || index <= disk.snapshot.lastIncludedIndex || termAt(disk, index) === term,
     );
@@ -357,7 +361,7 @@ export class ClusterOracle {
   /** Whether `id` has yet to apply an entry that is a second old or precedes its restart. */
   isBehind(id: ReplicaId): boolean {
     const { status, disk } = this.member(id);
-    const { entries, snapshot } = this.member(present(this.leaders[0], "a leader")).disk;
+    const { entries, snapshot } = this.member(assertDefined(this.leaders[0], "a leader")).disk;
     const due = Math.max(this.#restartedAt(id), this.run.state.now - seconds(1));
     return (
       status.lastApplied < snapshot.lastIncludedIndex ||
@@ -406,8 +410,8 @@ export class ClusterOracle {
     return [...truth.unsettled.values()]
       .flat()
       .filter(
-        ({ lost, version }) =>
-          !lost && (version.term < this.term(leader) ? !has(version.logIndex, version.term) : isOutvoted(version)),
+        ({ isLost, version }) =>
+          !isLost && (version.term < this.term(leader) ? !has(version.logIndex, version.term) : isOutvoted(version)),
       );
   }
 
@@ -426,13 +430,13 @@ export class ClusterOracle {
   shopsIn(words: string): readonly ClientId[] {
     const homes = parseReplicaIds(words);
     return this.run.state.clients
-      .filter(({ home }) => homes.includes(currentHomeReplica(this.run.state, home)))
+      .filter(({ homeReplica }) => homes.includes(currentHomeReplica(this.run.state, homeReplica)))
       .map(({ id }) => id);
   }
 
   /** Whether the client is sending writes to a replica that is down, paused or unreachable. */
   isWaiting(client: ClientId): boolean {
-    const asking = present(
+    const asking = assertDefined(
       this.run.state.clients.find(({ id }) => id === client),
       "a shop",
     );

@@ -1,5 +1,5 @@
 /** Generates vectors that form clusters, as real embeddings do, for tests of the approximate index. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { nextBelow, nextFraction, type RngState, rngStream } from "../../src/base/rng.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Embedding, Item } from "../../src/model/protocol/item.ts";
@@ -26,7 +26,7 @@ export function clusteredEmbeddings(
     Float32Array.from({ length: dimension }, () => nextRoughlyNormal(rng)),
   );
   const all = Array.from({ length: skip + count }, () => {
-    const centre = present(centres[nextBelow(rng, CLUSTERS)], "a centre");
+    const centre = assertDefined(centres[nextBelow(rng, CLUSTERS)], "a centre");
     return unitVector(centre.map((value) => value + spread * nextRoughlyNormal(rng)));
   });
   return all.slice(skip).map(createEmbedding);

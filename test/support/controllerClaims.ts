@@ -1,6 +1,6 @@
 // Judges the stories of a cluster with a controller by the model's state, and by what the run does afterwards.
 
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatDuration } from "../../src/base/formatTime.ts";
 import { type Address, CONTROLLER, nameOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../src/base/units.ts";
@@ -16,8 +16,18 @@ const NAMES = "(r\\d+(?:(?:, | and )r\\d+)*)";
 const parseNames = (text = ""): readonly ReplicaId[] =>
   [...text.matchAll(/r(\d+)/g)].map(([, id]) => replicaId(Number(id)));
 
-export function formatStory({ sentence, reason, more, question, step, note, otherStep }: Story): string {
-  return [sentence, reason, more?.label, question, step?.label, note, otherStep?.label].filter(Boolean).join(" | ");
+export function formatStory({
+  sentence,
+  reason,
+  secondaryButton,
+  question,
+  step,
+  note,
+  alternativeButton,
+}: Story): string {
+  return [sentence, reason, secondaryButton?.label, question, step?.label, note, alternativeButton?.label]
+    .filter(Boolean)
+    .join(" | ");
 }
 
 type Claim = readonly [pattern: string, holds: (named: readonly ReplicaId[], match: RegExpExecArray) => boolean];
@@ -32,10 +42,10 @@ function findFalseClaims(story: Story, claims: readonly Claim[]): readonly strin
 
 /** Checks the wording, the buttons and every statement about the present. */
 export function findPresentProblems(story: Story, state: ClusterState): readonly string[] {
-  const { assignment, status, contacts, placement } = present(state.controller, "the controller");
-  const options = present(state.config.cluster.controller, "its options");
+  const { assignment, status, contacts, placement } = assertDefined(state.controller, "the controller");
+  const options = assertDefined(state.config.cluster.controller, "its options");
   const member = (id: ReplicaId) =>
-    present(
+    assertDefined(
       state.members.find((one) => one.id === id),
       "a member",
     );
@@ -102,8 +112,8 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
       (_, [, span, kind]) => span === formatDuration(kind === "lag" ? options.maxLag : silenceLimitOf(options)),
     ],
   ]);
-  const { sentence, reason, question = "", more, step, otherStep, note } = story;
-  const buttons = [more, step, otherStep].flatMap((button) => button ?? []);
+  const { sentence, reason, question = "", secondaryButton, step, alternativeButton, note } = story;
+  const buttons = [secondaryButton, step, alternativeButton].flatMap((button) => button ?? []);
   const flaws = [
     ...buttons.map(({ action }) => action.kind === "give" && validateUserCommand(state, action.commands[0])?.message),
     (sentence.length > 60 ||
@@ -133,7 +143,7 @@ export function findFutureProblems(
   state: ClusterState,
 ): readonly string[] {
   const { config, now } = state;
-  const options = present(config.cluster.controller, "the controller's options");
+  const options = assertDefined(config.cluster.controller, "the controller's options");
   const happens = (kind: ClusterEvent["fact"]["kind"], from: number, to: number) =>
     events.some((event) => event.fact.kind === kind && event.at >= from && event.at <= to);
   const happensBy = (kind: ClusterEvent["fact"]["kind"], to: number) => to > now || happens(kind, at, to);

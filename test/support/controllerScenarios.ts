@@ -1,5 +1,5 @@
 // Small scenarios with two synchronous replicas and a controller.
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { runScenario } from "../../src/cli/headless.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";
 
@@ -26,5 +26,5 @@ export function compileWithController(parts: ScenarioParts) {
 
 export function runWithController(parts: ScenarioParts) {
   const result = runScenario(compileWithController(parts));
-  return { ...result, controller: present(result.report.controller, "the controller's report") };
+  return { ...result, controller: assertDefined(result.report.controller, "the controller's report") };
 }

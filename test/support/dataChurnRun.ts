@@ -4,9 +4,9 @@
  */
 import { replicaId } from "../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../src/base/rng.ts";
-import { after, type Micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
-import { InlineRun, type Stepping } from "../../src/model/cluster/inlineRun.ts";
+import { InlineRun, type StepMode } from "../../src/model/cluster/inlineRun.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
 import type { RunConfig } from "../../src/model/protocol/config/config.ts";
 import {
@@ -40,7 +40,7 @@ export function dataChurnConfig(seed: number): RunConfig {
 function extraFaults(seed: number, until: Micros): readonly TimedCommand[] {
   const rng = rngStream(seed, Stream.faults, 11);
   const commands: TimedCommand[] = [];
-  for (let at = seconds(1); at < until; at = after(at, millis(300 + nextBelow(rng, 900)))) {
+  for (let at = seconds(1); at < until; at = addTime(at, millis(300 + nextBelow(rng, 900)))) {
     const id = replicaId(1 + nextBelow(rng, REPLICAS));
     const kind = nextBelow(rng, 3);
     if (kind === 0) commands.push({ at, command: { kind: "wipe", replicaId: id } });
@@ -71,7 +71,7 @@ export function runWithDataChurn(
     dataset = tinyDataset,
     refreshInterval,
   }: {
-    readonly stepping?: Stepping;
+    readonly stepping?: StepMode;
     readonly dataset?: DatasetContent;
     readonly refreshInterval?: Micros | undefined;
   } = {},
@@ -81,7 +81,7 @@ export function runWithDataChurn(
   const run = withMonitor(new InlineRun({ ...config, cluster }, dataset, stepping));
   const rng = rngStream(seed, Stream.faults, 13);
   const commands = [...dataChurnCommands(seed, until)];
-  for (let at = millis(10); at <= until; at = after(at, millis(1 + nextBelow(rng, 20)))) {
+  for (let at = millis(10); at <= until; at = addTime(at, millis(1 + nextBelow(rng, 20)))) {
     for (let next = commands[0]; next !== undefined && next.at <= at; next = commands[0]) {
       commands.shift();
       run.runUntil(next.at);

@@ -1,5 +1,5 @@
 /** Checks narration about distant replicas against the cluster's state and its recorded write latencies. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatDuration } from "../../src/base/formatTime.ts";
 import type { ReplicaId } from "../../src/base/ids.ts";
 import { nextBelow, type RngState } from "../../src/base/rng.ts";
@@ -18,8 +18,12 @@ import type { NarrationClaim } from "./narrationChecker.ts";
 
 /** Moves a random replica further away, or back. */
 export function randomDistanceCommand(rng: RngState, ids: readonly ReplicaId[]): Command {
-  const replicaId = present(ids[nextBelow(rng, ids.length)], "a replica");
-  return { kind: "distance", replicaId, extra: millis(present([0, 20, 40, 80][nextBelow(rng, 4)], "a distance")) };
+  const replicaId = assertDefined(ids[nextBelow(rng, ids.length)], "a replica");
+  return {
+    kind: "distance",
+    replicaId,
+    extra: millis(assertDefined([0, 20, 40, 80][nextBelow(rng, 4)], "a distance")),
+  };
 }
 
 const distanceOf = (t: ClusterOracle, id: ReplicaId) => t.member(id).conditions.distance ?? 0;
@@ -47,8 +51,8 @@ function nearSuffice(t: ClusterOracle): boolean {
 function hasWaited(t: ClusterOracle, where: string, now: string, was: string | undefined): boolean {
   const { state } = t.run;
   const [named] = parseReplicaIds(where);
-  const shops = state.clients.filter(({ home }) => {
-    const beside = currentHomeReplica(state, home);
+  const shops = state.clients.filter(({ homeReplica }) => {
+    const beside = currentHomeReplica(state, homeReplica);
     return named === undefined ? distanceOf(t, beside) === 0 : beside === named;
   });
   const saves = t.saved.filter(({ client }) => shops.some(({ id }) => id === client));

@@ -1,5 +1,5 @@
 /** Builds partitioned leaderless clusters whose two sides have accepted conflicting writes. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../src/base/rng.ts";
 import { millis, seconds } from "../../src/base/units.ts";
@@ -22,7 +22,7 @@ export function runWithConflictingWrites(seed: number): InlineRun {
   run.command({ kind: "partition", groups: [ONE_SIDE, OTHER_SIDE] });
   for (const { id } of dataset.items.slice(0, 3)) {
     for (const client of [clientId(1), clientId(3)]) {
-      const text = present(dataset.items[nextBelow(rng, dataset.items.length)]?.drafts[0], "a text");
+      const text = assertDefined(dataset.items[nextBelow(rng, dataset.items.length)]?.drafts[0], "a text");
       const draft = { kind: "put", id, values: text.embedding, payload: text.payload } as const;
       run.command({ kind: "write", client, draft });
       run.runFor(millis(50));

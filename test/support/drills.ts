@@ -59,7 +59,7 @@ export function resultOf({ columns }: DrillTable, id: FailureId): CellResult {
 
 /** The cell's writes and its counts of searches, on one line. */
 export function formatCell(cell: DrillCell, column: DrillColumn): string {
-  const { main, lost, gone, notes, warnings } = describeCell(cell, column);
+  const { main, lost, dataLoss, notes, warnings } = describeCell(cell, column);
   const counts = "result" in cell ? listSearchCounts(cell.result) : [];
-  return [main, lost ?? [], gone ?? [], notes, counts, warnings?.join(" ") ?? []].flat().join("; ");
+  return [main, lost ?? [], dataLoss ?? [], notes, counts, warnings?.join(" ") ?? []].flat().join("; ");
 }

@@ -42,7 +42,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   readonly commands: UserCommand[] = [];
   readonly opened: { readonly inputs: RunInputs; readonly at: Micros }[] = [];
   readonly searches: Float32Array[] = [];
-  /** The arguments of each `hold` call. */
+  /** The arguments of each `holdAt` call. */
   readonly holds: (Micros | undefined)[] = [];
   readonly rates: number[] = [];
   /** The arguments of each `showShard` call. */
@@ -55,7 +55,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   finding: SeekResult = "found";
   comparison: SearchComparison | undefined;
   itemsNow: readonly Item[];
-  conflictsNow: Conflicts = { items: [], shown: undefined };
+  conflictsNow: Conflicts = { items: [], selected: undefined };
   readonly conflictsAsked: ConflictQuestion[] = [];
   #frame: Frame;
   #lastPull: number | undefined;
@@ -67,7 +67,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
     this.itemsNow = parts.items ?? [];
     this.comparison = parts.comparison;
     this.#now = parts.now;
-    this.#answer = parts.answer ?? (() => ({ taken: true, at: this.#frame.virtualNow }));
+    this.#answer = parts.answer ?? (() => ({ isAccepted: true, at: this.#frame.virtualNow }));
   }
 
   /** The frame as it will be pulled next. */
@@ -103,7 +103,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   }
 
   cancelOpening(): Promise<void> {
-    this.show({ opening: undefined, indexing: undefined });
+    this.show({ loadProgress: undefined, indexProgress: undefined });
     return Promise.resolve();
   }
 
@@ -130,55 +130,55 @@ export class FakeSession implements ClusterSession, SessionActivity {
   }
 
   play(): Promise<void> {
-    this.show({ playing: true });
+    this.show({ isPlaying: true });
     return Promise.resolve();
   }
 
   pause(): Promise<void> {
-    this.show({ playing: false });
+    this.show({ isPlaying: false });
     return Promise.resolve();
   }
 
-  hold(at: Micros | undefined): Promise<void> {
+  holdAt(at: Micros | undefined): Promise<void> {
     this.holds.push(at);
     return Promise.resolve();
   }
 
   setPlaybackRate(rate: number): Promise<void> {
     this.rates.push(rate);
-    this.show({ playbackRate: rate, reachedRate: rate });
+    this.show({ playbackRate: rate, actualRate: rate });
     return Promise.resolve();
   }
 
   seek(to: SeekDestination): Promise<boolean> {
     const at = typeof to === "number" ? to : "at" in to ? to.at : micros("event" in to ? to.event : to.totalEvents);
     this.sought.push(to);
-    this.show({ playing: false, virtualNow: at });
+    this.show({ isPlaying: false, virtualNow: at });
     return Promise.resolve(true);
   }
 
   seekStep(direction: "next" | "back"): Promise<SeekResult> {
     if (direction === "next") this.steps += 1;
     else this.stepsBack += 1;
-    this.show({ playing: false });
+    this.show({ isPlaying: false });
     return Promise.resolve(this.finding);
   }
 
   seekNext(what: SeekableEvent, until: Micros): Promise<SeekResult> {
     this.soughtNext.push({ what, until });
-    this.show({ playing: false });
+    this.show({ isPlaying: false });
     return Promise.resolve(this.finding);
   }
 
   stepBack(): Promise<void> {
     this.stepsBack += 1;
-    this.show({ playing: false });
+    this.show({ isPlaying: false });
     return Promise.resolve();
   }
 
   step(): Promise<void> {
     this.steps += 1;
-    this.show({ playing: false });
+    this.show({ isPlaying: false });
     return Promise.resolve();
   }
 
@@ -188,9 +188,9 @@ export class FakeSession implements ClusterSession, SessionActivity {
   /** The canned result of the `holdings` query. */
   holdingsNow: Holdings = {
     at: ZERO,
-    known: { epoch: 1, revision: 0 },
+    cursor: { epoch: 1, revision: 0 },
     size: 0,
-    news: {
+    updates: {
       positions: new Uint32Array(),
       ids: [],
       payloads: [],
@@ -198,7 +198,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
       dimension: 0,
       areReembedded: [],
     },
-    truth: new Uint8Array(),
+    acknowledgedStates: new Uint8Array(),
     replicas: [],
   };
   /** The canned result of the `storeItems` query. */
@@ -224,7 +224,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
     writeList: async () => ({ lost: [], failed: [] }),
     inspect: async (target) => {
       const { virtualNow: at, config, flights } = this.frame;
-      const flight = flights.find(({ id }) => target.kind === "message" && id === target.flight);
+      const flight = flights.find(({ id }) => target.kind === "message" && id === target.messageId);
       return {
         at,
         cluster: config.cluster,
@@ -234,14 +234,14 @@ export class FakeSession implements ClusterSession, SessionActivity {
         client: undefined,
         assignment: undefined,
         message: flight?.summary && { summary: flight.summary },
-        fate: flight ? { kind: "inFlight", at: flight.deliverAt } : { kind: "unsent" },
+        outcome: flight ? { kind: "inFlight", at: flight.deliverAt } : { kind: "unsent" },
       };
     },
     itemCopies: async () => [],
     resultVectors: async ({ query, item }) => ({
       query,
       shard: 0,
-      asked: { item, score: 1, status: "current" },
+      queryVector: { item, score: 1, status: "current" },
       latest: undefined,
       copies: [],
       contrast: undefined,
@@ -278,7 +278,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
     indexReport: async () => this.indexReportNow,
     searchPath: async () => this.searchPathNow,
     pairedSearch: async (_, [query = new Float32Array()], k) => ({
-      chosen: 0,
+      queryIndex: 0,
       query,
       comparison: await this.answers.search(query, k),
       paths: this.searchPathNow === undefined ? [] : [this.searchPathNow],
@@ -293,7 +293,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
     },
     chronicle: async (span) => {
       const { runId } = this.#frame;
-      const nothing = { runId, branch: 0, ...span, isCut: false, beginning: [], events: [], messages: [] };
+      const nothing = { runId, branch: 0, ...span, isTruncated: false, initialStates: [], events: [], messages: [] };
       return this.chronicleNow ?? nothing;
     },
     why: async (question) => {
@@ -307,14 +307,14 @@ export class FakeSession implements ClusterSession, SessionActivity {
     hashNow: async () => ({ at: this.#frame.virtualNow, runHash: this.#frame.runHash }),
   };
 
-  readonly ask: QueryRun = (question, ...about) => this.answers[question](...about);
+  readonly query: QueryRun = (question, ...about) => this.answers[question](...about);
 
   #advance(): void {
     const real = this.#now?.();
     if (real === undefined) return;
     const passed = real - (this.#lastPull ?? real);
     this.#lastPull = real;
-    if (!this.#frame.playing) return;
+    if (!this.#frame.isPlaying) return;
     const virtualNow = micros(this.#frame.virtualNow + passed * 1_000 * this.#frame.playbackRate);
     this.show({ virtualNow, flights: this.#frame.flights.map((flight) => loopFlight(flight, virtualNow)) });
   }

@@ -1,6 +1,6 @@
 /** Checks the sentences about backlogs, and about faults that leave the cluster working. */
 
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { formatDuration } from "../../src/base/formatTime.ts";
 import { type Address, isClient, nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../src/base/rng.ts";
@@ -16,7 +16,7 @@ import type { NarrationClaim } from "./narrationChecker.ts";
 
 /** A fault of a machine or a link that the cluster usually survives. */
 export function randomMildFault(rng: RngState, ids: readonly ReplicaId[]): Command {
-  const pick = <T>(all: readonly T[]): T => present(all[nextBelow(rng, all.length)], "a choice");
+  const pick = <T>(all: readonly T[]): T => assertDefined(all[nextBelow(rng, all.length)], "a choice");
   const replicaId = pick(ids);
   return pick<Command>([
     { kind: "disk", replicaId, syncTime: millis(20), lies: nextChance(rng, 0.5) },
@@ -29,7 +29,7 @@ export function randomMildFault(rng: RngState, ids: readonly ReplicaId[]): Comma
 /** The last command that is neither a request nor the end of a pause. */
 function lastFault({ run }: ClusterOracle) {
   const skipped = ["write", "read", "search", "resume"];
-  return present(
+  return assertDefined(
     run.state.commands.findLast(({ command }) => !skipped.includes(command.kind)),
     "a fault",
   );
@@ -37,7 +37,7 @@ function lastFault({ run }: ClusterOracle) {
 
 function target(t: ClusterOracle): ReplicaId {
   const { command } = lastFault(t);
-  return present("replicaId" in command ? command.replicaId : undefined, "the fault's replica");
+  return assertDefined("replicaId" in command ? command.replicaId : undefined, "the fault's replica");
 }
 
 function ends(t: ClusterOracle): readonly Address[] {
@@ -46,7 +46,7 @@ function ends(t: ClusterOracle): readonly Address[] {
 }
 
 function address(t: ClusterOracle, name?: string): Address {
-  return present(
+  return assertDefined(
     [...t.clients, ...t.members.map(({ id }) => id)].find((id) => nameOf(id) === name),
     `${name}`,
   );
@@ -72,7 +72,7 @@ function lacksWriteBefore(t: ClusterOracle, id: ReplicaId, time: number): boolea
     const due = disk.entries.findLast(({ appendedAt }) => appendedAt <= time)?.index ?? disk.snapshot.lastIncludedIndex;
     return t.member(id).status.lastApplied < Math.min(due, status.lastApplied);
   }
-  const versionsOf = (one: ReplicaId) => present(t.member(one).disk.peerDisk, "a leaderless disk").versions;
+  const versionsOf = (one: ReplicaId) => assertDefined(t.member(one).disk.leaderlessDisk, "a leaderless disk").versions;
   const items = new Set(t.members.flatMap((one) => [...versionsOf(one.id).keys()]));
   return [...items].some((item) => {
     const newest = t.members
@@ -191,7 +191,7 @@ const LINK_CLAIMS: readonly NarrationClaim[] = [
 const MACHINE_CLAIMS: readonly NarrationClaim[] = [
   about(
     /^r\d's disk confirms writes before they are safe$|^Clients cannot notice that while r\d keeps running$|^What if r\d crashes now$/,
-    (t, id) => t.isAlive(id) && t.member(id).lying !== undefined,
+    (t, id) => t.isAlive(id) && t.member(id).lyingDisk !== undefined,
   ),
   about(
     /^r\d's disk takes (.*) longer to sync$/,
@@ -212,7 +212,7 @@ const MACHINE_CLAIMS: readonly NarrationClaim[] = [
     /^A record on r\d's disk is corrupt$|^Clients cannot notice that, because r\d answers from memory$|^What if r\d has to restart$/,
     (t, id) => {
       const { disk, alive } = t.member(id);
-      return alive && (disk.damaged ?? disk.peerDisk?.damaged) !== undefined;
+      return alive && (disk.damaged ?? disk.leaderlessDisk?.damaged) !== undefined;
     },
   ),
   about(

@@ -4,6 +4,6 @@ import { createPhoneRunLink, toCommitMark } from "../../src/data/link/followedRu
 import type { ClusterSession } from "../../src/model/protocol/session.ts";
 
 export async function buildFollowedRun(session: ClusterSession, isPlaying = false): Promise<FollowedRun> {
-  const progress = await session.ask("progress");
+  const progress = await session.query("progress");
   return { link: createPhoneRunLink(progress.inputs), mark: toCommitMark(progress, isPlaying) };
 }

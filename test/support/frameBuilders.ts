@@ -47,7 +47,7 @@ export function aStrip(terms: string, doomed = 0): readonly LogCell[] {
   const end = terms.replaceAll(".", "").length;
   return [...padded].map((digit, at) => ({
     term: term(digit === "." ? 0 : Number(digit)),
-    doomed: at < end && at >= end - doomed,
+    isDoomed: at < end && at >= end - doomed,
   }));
 }
 
@@ -67,14 +67,14 @@ export function aReplica(id: ReplicaId, parts: ReplicaParts = {}): ReplicaFrame 
     alive: true,
     lastLogIndex: logIndex(42),
     lastLogTerm: term(1),
-    strip: aStrip("1111111"),
+    logCells: aStrip("1111111"),
     termRanges: [{ term: term(1), from: logIndex(1), to: logIndex(42) }],
     deletedRanges: [],
     lag: ZERO,
     lagEntries: 0,
     queueDepth: 0,
     doomedCount: 0,
-    disk: { lies: false, damaged: false },
+    disk: { isLying: false, isDamaged: false },
     ...rest,
     status: {
       role: "follower",
@@ -93,7 +93,7 @@ export function aReplica(id: ReplicaId, parts: ReplicaParts = {}): ReplicaFrame 
       waitingReads: 0,
       inboxDepth: 0,
       conditions: HEALTHY,
-      quarantined: false,
+      isQuarantined: false,
       nextTimerAt: millis(5_210),
       freshUntil: NEVER,
       ...status,
@@ -125,20 +125,20 @@ export function aProgress(peer: ReplicaId, parts: Partial<FollowerStatus> = {}):
   };
 }
 
-/** A client beside `home`, whose last write was acknowledged. */
-export function aClient(id: ClientId, home: ReplicaId, parts: Partial<ClientFrame> = {}): ClientFrame {
+/** A client beside `homeReplica`, whose last write was acknowledged. */
+export function aClient(id: ClientId, homeReplica: ReplicaId, parts: Partial<ClientFrame> = {}): ClientFrame {
   const lastWrite = { term: term(1), logIndex: logIndex(42) };
   return {
     clientId: id,
-    home,
+    homeReplica,
     believedLeader: r1,
-    readsAt: home,
+    readsAt: homeReplica,
     writesTo: [r1],
     lastWrite,
-    open: 0,
-    last: anOperation(home),
+    openRequestCount: 0,
+    last: anOperation(homeReplica),
     openWrite: undefined,
-    missed: undefined,
+    missedWrite: undefined,
     ...parts,
   };
 }
@@ -147,7 +147,7 @@ export function aClient(id: ClientId, home: ReplicaId, parts: Partial<ClientFram
 export function anOperation(target: ReplicaId, parts: Partial<OperationFrame> = {}): OperationFrame {
   return {
     requestId: 318,
-    what: "put",
+    operation: "put",
     target,
     id: "p-318",
     askedAt: millis(4_900),
@@ -247,8 +247,8 @@ export function aFrame(parts: Partial<Frame> = {}): Frame {
     flights: [],
     groups: [],
     partitionedAt: undefined,
-    cuts: [],
-    gameDay: undefined,
+    disconnectedLinks: [],
+    randomFaults: undefined,
     counters: calmCounters,
     requests: calmRequests,
     modes: [],
@@ -262,12 +262,12 @@ export function aFrame(parts: Partial<Frame> = {}): Frame {
     eventsOmitted: 0,
     lanes: [],
     recalls: [],
-    customers: undefined,
+    searchQuality: undefined,
     writes: [],
-    playing: false,
+    isPlaying: false,
     playbackRate: 0.05,
-    reachedRate: 0.05,
-    travelled: { end: parts.virtualNow ?? seconds(5), fact: 1_000_000, branch: 0 },
+    actualRate: 0.05,
+    extent: { end: parts.virtualNow ?? seconds(5), lastSequence: 1_000_000, branch: 0 },
     failure: undefined,
     ...parts,
   };

@@ -62,7 +62,7 @@ export const troubledFive: Frame = aFrame({
   replicas: [
     aReplica(r1, {
       lastLogIndex: logIndex(44),
-      strip: aStrip("334444444"),
+      logCells: aStrip("334444444"),
       status: leading([r2, r3, r4, r5], {
         currentTerm: term(6),
         progress: [
@@ -77,21 +77,21 @@ export const troubledFive: Frame = aFrame({
       lag: millis(840),
       lagEntries: 13,
       queueDepth: 13,
-      strip: aStrip("33444"),
+      logCells: aStrip("33444"),
       status: { currentTerm: term(6), commitIndex: logIndex(40), lastApplied: logIndex(39) },
     }),
     aReplica(r3, {
       lag: millis(60),
       lagEntries: 2,
       queueDepth: 2,
-      strip: aStrip("3344444"),
+      logCells: aStrip("3344444"),
       status: { currentTerm: term(6) },
     }),
     aReplica(r4, {
       lag: seconds(4.2),
       lagEntries: 27,
       queueDepth: 27,
-      strip: aStrip(""),
+      logCells: aStrip(""),
       status: {
         currentTerm: term(2),
         leaderId: undefined,
@@ -105,14 +105,14 @@ export const troubledFive: Frame = aFrame({
       lag: seconds(9),
       lagEntries: 7,
       queueDepth: 7,
-      strip: aStrip(""),
+      logCells: aStrip(""),
       status: { currentTerm: term(6), commitIndex: logIndex(30), lastApplied: logIndex(30) },
     }),
   ],
   clients: [
-    aClient(c1, r1, { open: 2, last: anOperation(r1, { outcome: "open", endedAt: undefined }) }),
-    aClient(c2, r2, { last: anOperation(r2, { what: "search", id: "", outcome: "empty" }) }),
-    aClient(c3, r4, { open: 1, last: anOperation(r4, { outcome: "open", endedAt: undefined }) }),
+    aClient(c1, r1, { openRequestCount: 2, last: anOperation(r1, { outcome: "open", endedAt: undefined }) }),
+    aClient(c2, r2, { last: anOperation(r2, { operation: "search", id: "", outcome: "empty" }) }),
+    aClient(c3, r4, { openRequestCount: 1, last: anOperation(r4, { outcome: "open", endedAt: undefined }) }),
   ],
   flights: [
     aFlight(r1, r5, 0.5, { shape: "snapshot", entries: 30, term: term(6) }),
@@ -126,7 +126,7 @@ export const troubledFive: Frame = aFrame({
     aFlight(r2, c2, 0.5, { shape: "answer", term: term(0) }),
     aFlight(r4, r3, 0.4, { shape: "voteRefused", term: term(2) }),
   ],
-  cuts: [
+  disconnectedLinks: [
     { from: r3, to: r4 },
     { from: r2, to: r5 },
     { from: r5, to: r2 },
@@ -145,7 +145,7 @@ export const interleavedFive: Frame = aFrame({
   clients: [aClient(c1, r1)],
   groups: interleaved,
   partitionedAt: seconds(3),
-  cuts: cutsBetween(interleaved),
+  disconnectedLinks: cutsBetween(interleaved),
 });
 
 /** A three-way partition. */
@@ -155,7 +155,7 @@ export const threeSides: Frame = aFrame({
   clients: [aClient(c1, r1)],
   groups: inThree,
   partitionedAt: seconds(3),
-  cuts: cutsBetween(inThree),
+  disconnectedLinks: cutsBetween(inThree),
 });
 
 export const FRAME_FIXTURES = {

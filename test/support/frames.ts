@@ -40,15 +40,18 @@ export const healthyTrio: Frame = aFrame({
     aReplica(r1, {
       status: leading([r2, r3]),
       lastLogIndex: logIndex(43),
-      strip: aStrip("11111111"),
+      logCells: aStrip("11111111"),
     }),
     aReplica(r2, { lag: millis(4), lagEntries: 1, queueDepth: 1 }),
     aReplica(r3, { lag: millis(4), lagEntries: 1, queueDepth: 1, status: { electionDeadline: millis(5_020) } }),
   ],
   clients: [
-    aClient(c1, r1, { open: 1, last: anOperation(r1, { outcome: "open", endedAt: undefined }) }),
+    aClient(c1, r1, { openRequestCount: 1, last: anOperation(r1, { outcome: "open", endedAt: undefined }) }),
     aClient(c2, r2),
-    aClient(c3, r3, { open: 1, last: anOperation(r3, { what: "search", id: "", outcome: "answered" }) }),
+    aClient(c3, r3, {
+      openRequestCount: 1,
+      last: anOperation(r3, { operation: "search", id: "", outcome: "answered" }),
+    }),
   ],
   flights: [
     aFlight(r1, r2, 0.4, { shape: "entries", entries: 1 }),
@@ -69,21 +72,21 @@ export const electionOfFive: Frame = aFrame({
     aReplica(r1, {
       alive: false,
       lastLogIndex: logIndex(44),
-      strip: aStrip("334444444"),
+      logCells: aStrip("334444444"),
       status: leading([r2, r3, r4, r5], { currentTerm: term(4), vectorCount: 12_480 }),
     }),
     aReplica(r2, {
-      strip: aStrip("3344444"),
+      logCells: aStrip("3344444"),
       queueDepth: 2,
       status: { ...electing, vectorCount: 12_481, ...countdown(electionAt, 0.86) },
     }),
     aReplica(r3, {
       lastLogIndex: logIndex(43),
-      strip: aStrip("33444444"),
+      logCells: aStrip("33444444"),
       status: { ...electing, role: "candidate", votes: [r3, r4], vectorCount: 12_481, ...countdown(electionAt, 0.8) },
     }),
     aReplica(r4, {
-      strip: aStrip("3344444"),
+      logCells: aStrip("3344444"),
       queueDepth: 2,
       lag: millis(271),
       lagEntries: 1,
@@ -97,7 +100,7 @@ export const electionOfFive: Frame = aFrame({
     }),
     aReplica(r5, {
       lastLogIndex: logIndex(40),
-      strip: aStrip("33444"),
+      logCells: aStrip("33444"),
       queueDepth: 4,
       lag: millis(348),
       lagEntries: 4,
@@ -140,7 +143,7 @@ export const partitionOfFive: Frame = aFrame({
     aReplica(r1, {
       lastLogIndex: logIndex(58),
       doomedCount: 7,
-      strip: aStrip("444444444", 7),
+      logCells: aStrip("444444444", 7),
       status: leading([r2, r3, r4, r5], {
         currentTerm: term(4),
         commitIndex: logIndex(58),
@@ -151,7 +154,7 @@ export const partitionOfFive: Frame = aFrame({
     aReplica(r2, {
       lastLogIndex: logIndex(56),
       doomedCount: 5,
-      strip: aStrip("4444444", 5),
+      logCells: aStrip("4444444", 5),
       queueDepth: 2,
       lag: millis(18),
       lagEntries: 2,
@@ -163,14 +166,14 @@ export const partitionOfFive: Frame = aFrame({
         ...countdown(partitionAt, 0.68),
       },
     }),
-    aReplica(r3, { strip: aStrip("445555"), lastLogIndex: logIndex(55), status: inTermFive(55, 0.95) }),
+    aReplica(r3, { logCells: aStrip("445555"), lastLogIndex: logIndex(55), status: inTermFive(55, 0.95) }),
     aReplica(r4, {
-      strip: aStrip("445555"),
+      logCells: aStrip("445555"),
       lastLogIndex: logIndex(55),
       status: { ...inTermFive(55, 1), ...leading([r1, r2, r3, r5]) },
     }),
     aReplica(r5, {
-      strip: aStrip("44555"),
+      logCells: aStrip("44555"),
       lastLogIndex: logIndex(54),
       queueDepth: 1,
       lag: millis(9),
@@ -183,8 +186,8 @@ export const partitionOfFive: Frame = aFrame({
     aClient(c1, r1, { last: anOperation(r1, { askedAt: millis(18_398), endedAt: millis(18_400) }) }),
     aClient(c2, r4, {
       believedLeader: r4,
-      open: 1,
-      last: anOperation(r4, { what: "search", id: "", outcome: "open", endedAt: undefined }),
+      openRequestCount: 1,
+      last: anOperation(r4, { operation: "search", id: "", outcome: "open", endedAt: undefined }),
     }),
   ],
   flights: [
@@ -200,7 +203,7 @@ export const partitionOfFive: Frame = aFrame({
   ],
   groups: partitionGroups,
   partitionedAt: millis(14_204),
-  cuts: cutsBetween(partitionGroups),
+  disconnectedLinks: cutsBetween(partitionGroups),
   counters: { ...calmCounters, writesAcknowledged: 1_204, searchesEmpty: 3, messagesDropped: 641, leaderChanges: 5 },
   requests: { ...calmRequests, writes: aRequestStatus({ succeeded: 1_204 }) },
   leaderships: [aLeadership(r1, 4, millis(2_000)), aLeadership(r4, 5, millis(14_466))],
@@ -235,7 +238,7 @@ export function aCrowd(count: number, flights: number, now: Micros): Frame {
     config: aConfig(count),
     stripIndices: indicesFrom(410),
     replicas: ids.map((id) => aCrowdMember(id, ids, now)),
-    clients: homes.map(([client, home]) => aClient(client, home, { open: client % 3 })),
+    clients: homes.map(([client, home]) => aClient(client, home, { openRequestCount: client % 3 })),
     flights: Array.from({ length: flights }, (_, at) => aCrowdFlight(at, ids, now)),
     counters: { ...calmCounters, writesAcknowledged: 1_204 },
   });
@@ -248,7 +251,7 @@ function aCrowdMember(id: ReplicaId, ids: readonly ReplicaId[], now: Micros): Fr
   const known = { currentTerm: term(2), commitIndex: applied, lastApplied: applied, vectorCount: 300 - behind };
   return aReplica(id, {
     lastLogIndex: logIndex(419 - behind),
-    strip: aStrip("2".repeat(10 - behind)),
+    logCells: aStrip("2".repeat(10 - behind)),
     lag: millis(behind * 11),
     lagEntries: behind,
     queueDepth: behind * 2,

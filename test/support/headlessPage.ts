@@ -66,5 +66,7 @@ export type HeadlessPage = Awaited<ReturnType<typeof createHeadlessPage>>;
 /** Opens a shard, and waits until the store has its first frame. */
 export async function openShard({ store }: Pick<AppServices, "store">, shard: number): Promise<void> {
   store.getState().showShard(shard);
-  await vi.waitFor(() => expect(store.getState()).toMatchObject({ sharded: { shown: shard }, allShards: undefined }));
+  await vi.waitFor(() =>
+    expect(store.getState()).toMatchObject({ sharded: { selectedShard: shard }, allShards: undefined }),
+  );
 }

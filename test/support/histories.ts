@@ -1,6 +1,6 @@
 /** Small random histories for cross-checking the linearizability checkers. */
 import fc from "fast-check";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, logIndex, term } from "../../src/base/ids.ts";
 import { micros } from "../../src/base/units.ts";
 import { Linearizability, type LinearizabilityViolation } from "../../src/model/checkers/linearizability.ts";
@@ -134,14 +134,14 @@ function toCheckerCalls(
   const end = micros((Number.isFinite(endedAt) ? endedAt : startedAt + telling.giveUpAfter) * 4);
   const version = value === null ? { term: term(1), logIndex: logIndex(ordinal + 1) } : versionOf(value);
   const invoke = (live: Linearizability) => {
-    if (kind === "get") live.asked(start, client, request, id);
+    if (kind === "get") live.beginRead(start, client, request, id);
     else if (kind === "cas") throw new Error("the live checker has no compare-and-set");
-    else live.wrote(start, client, request, kind, id);
-    return telling.placed && kind === "put" ? live.placed(request, version) : undefined;
+    else live.beginWrite(start, client, request, kind, id);
+    return telling.placed && kind === "put" ? live.recordVersion(request, version) : undefined;
   };
   const finish = (live: Linearizability) => {
-    if (!Number.isFinite(endedAt)) live.ended(request);
-    else if (kind === "get") return live.answered(end, request, value === null ? undefined : version);
+    if (!Number.isFinite(endedAt)) live.abandonRequest(request);
+    else if (kind === "get") return live.checkAnswer(end, request, value === null ? undefined : version);
     else return live.acknowledged(end, request, version);
     return undefined;
   };
@@ -174,6 +174,6 @@ export function isLinearizableByBruteForce(operations: readonly HistoryOperation
     const needed = first.kind === "get" ? first.value : first.expected;
     if (first.startedAt > firstEnd || (needed !== undefined && needed !== held)) return false;
     const others = operations.filter((_, other) => other !== position);
-    return isLinearizableByBruteForce(others, present([first.value], "a value")[0] ?? null);
+    return isLinearizableByBruteForce(others, assertDefined([first.value], "a value")[0] ?? null);
   });
 }

@@ -61,8 +61,8 @@ export class HistoryCheckedRun {
     const observer: RunObserver = {
       replica: (id, record) => this.#replica(id, record),
       client: (id, record) => this.#client(id, record),
-      sent: () => {},
-      lost: () => {},
+      onSend: () => {},
+      onMessageLost: () => {},
       fact: (event) => {
         // `commandDone` carries the command with its target resolved.
         if (event.source === "world" && event.fact.kind === "commandDone") this.#done = event.fact.command;
@@ -86,22 +86,22 @@ export class HistoryCheckedRun {
     if (command.kind === "promote") this.circumstances.disturb(now, command.replicaId);
     for (const { id, alive } of this.run.state.members) {
       if (alive) continue;
-      this.liveness.stopped(now, id);
-      this.leaderStability.stopped(id);
+      this.liveness.recordStop(now, id);
+      this.leaderStability.recordStop(id);
     }
     syncFaultState(this.run.state, this.circumstances, this.#catchingUp);
   }
 
   /** Checks a replica after a step. Its effects have not been applied yet, so appended entries are not on its disk. */
-  #checkProgress(member: Member, { at, effects, shown }: StepRecord): void {
-    const { currentTerm: term, commitIndex } = shown;
-    const leads = shown.role === "leader";
+  #checkProgress(member: Member, { at, effects, observed }: StepRecord): void {
+    const { currentTerm: term, commitIndex } = observed;
+    const isLeader = observed.role === "leader";
     let lastIndex: number = lastLogIndex(member.disk);
-    for (const effect of leads ? effects : []) {
+    for (const effect of isLeader ? effects : []) {
       if (effect.kind === "persist" && effect.change.kind === "append") lastIndex += effect.change.entries.length;
     }
-    this.liveness.observe(at, member.id, { leads, term, commitIndex, lastIndex });
-    keep(this.notStable, this.leaderStability.observe(at, member.id, leads, term));
+    this.liveness.observe(at, member.id, { isLeader, term, commitIndex, lastIndex });
+    keep(this.notStable, this.leaderStability.observe(at, member.id, isLeader, term));
     keep(this.notLive, this.liveness.check(at));
   }
 
@@ -113,7 +113,7 @@ export class HistoryCheckedRun {
       }
       if (effect.kind !== "report") continue;
       const { event } = effect;
-      if (event.kind === "promoted") this.leaderStability.excuse(event.term);
+      if (event.kind === "promoted") this.leaderStability.allowDeposingBy(event.term);
       if (event.kind === "snapshotOffered") this.#setCatchingUp(at, event.to, true);
       // A new leader also ends the transfer.
       if (event.kind === "snapshotInstalled" || event.kind === "leaderHeard") this.#setCatchingUp(at, id, false);
@@ -132,7 +132,7 @@ export class HistoryCheckedRun {
   #placed(requestId: number, term: Version["term"], logIndex: Version["logIndex"]): void {
     if (requestId === 0) return;
     this.#writerOf.set(`${term}.${logIndex}`, `w${requestId}`);
-    keep(this.notLinearizable, this.linearizability.placed(requestId, { term, logIndex }));
+    keep(this.notLinearizable, this.linearizability.recordVersion(requestId, { term, logIndex }));
   }
 
   #client(client: ClientId, record: ClientRecord): void {
@@ -147,7 +147,7 @@ export class HistoryCheckedRun {
         keep(this.notLinearizable, this.linearizability.acknowledged(at, event.requestId, event.version));
         this.#record(at, client, event.requestId, "ok");
       } else if (event.kind === "writeUnknown" || event.kind === "writeFailed" || event.kind === "unanswered") {
-        this.linearizability.ended(event.requestId);
+        this.linearizability.abandonRequest(event.requestId);
         this.#record(at, client, event.requestId, event.kind === "unanswered" ? "fail" : "info");
       }
     }
@@ -157,13 +157,13 @@ export class HistoryCheckedRun {
   #onRequest(at: Micros, client: ClientId, message: Message): void {
     if (message.kind === "writeRequest") {
       const { requestId, operation } = message;
-      this.linearizability.wrote(at, client, requestId, operation.kind, operation.id);
+      this.linearizability.beginWrite(at, client, requestId, operation.kind, operation.id);
       const value = operation.kind === "put" ? `w${requestId}` : null;
       this.#pending.set(requestId, { f: operation.kind, id: operation.id, value });
       this.#record(at, client, requestId, "invoke");
     } else if (message.kind === "readRequest" && message.question.kind === "get") {
       const { requestId, question } = message;
-      this.linearizability.asked(at, client, requestId, question.id);
+      this.linearizability.beginRead(at, client, requestId, question.id);
       this.#pending.set(requestId, { f: "get", id: question.id, value: null });
       this.#record(at, client, requestId, "invoke");
     }
@@ -172,7 +172,7 @@ export class HistoryCheckedRun {
   #onReply(at: Micros, client: ClientId, { requestId, answer }: Extract<Message, { kind: "clientReply" }>): void {
     if (answer.kind !== "answered" || answer.answer.kind !== "item" || !this.#pending.has(requestId)) return;
     const version = answer.answer.item?.version;
-    keep(this.notLinearizable, this.linearizability.answered(at, requestId, version));
+    keep(this.notLinearizable, this.linearizability.checkAnswer(at, requestId, version));
     const asked = this.#pending.get(requestId);
     if (asked !== undefined) this.#pending.set(requestId, { ...asked, value: this.#nameOf(version) });
     this.#record(at, client, requestId, "ok");
@@ -198,10 +198,10 @@ function keep<Break>(breaks: Break[], found: Break | undefined): void {
 }
 
 /** Whether the replica is free of faults that would excuse a lack of progress. */
-function isHealthy({ alive, conditions, lying, disk }: Member): boolean {
+function isHealthy({ alive, conditions, lyingDisk, disk }: Member): boolean {
   const { paused, slowFactor, refusesWrites, clockDrift, extraDiskSync } = conditions;
   const well = !paused && slowFactor === 1 && !refusesWrites && clockDrift === 0 && extraDiskSync === 0;
-  return alive && well && lying === undefined && disk.quarantinedUntil === undefined;
+  return alive && well && lyingDisk === undefined && disk.quarantinedUntil === undefined;
 }
 
 /** Tells the checkers which replicas and links are healthy. Call it after every command, and when a quarantine ends. */
@@ -216,7 +216,7 @@ export function syncFaultState(
     circumstances.setRunning(now, member.id, member.alive && !member.conditions.paused);
     for (const { id: to } of members) {
       if (to === member.id) continue;
-      circumstances.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.cut !== true);
+      circumstances.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.isDisconnected !== true);
     }
   }
 }

@@ -12,7 +12,7 @@ export const EXPECTED_GRAPH_FINGERPRINT: HashText = "3fae344034f0dd8e";
 export function graphFingerprint(kernel: Kernel): HashText {
   const graph = new HnswGraph(kernel, 40, { m: 8, efConstruction: 48 });
   const { insertions } = createJournal(clusteredItems(21, 40, 600), rngStream(4, 1));
-  graph.follow(insertions, Number.POSITIVE_INFINITY);
+  graph.syncWith(insertions, Number.POSITIVE_INFINITY);
   const hash = createHash();
   const layers = graph.layerSizes().length;
   for (let node = 0; node < graph.size; node += 1) {

@@ -1,5 +1,5 @@
 /** A `ReplicaHost` that runs replicas in the calling thread. It is the reference that other hosts must match. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import type { ReplicaHost, ReplicaQueries } from "../../src/host/replicaHost.ts";
 import { ReplicaRunner } from "../../src/host/replicaRunner.ts";
@@ -37,8 +37,12 @@ export class InlineHost implements ReplicaHost {
     return this.#machine(id).run(work);
   }
 
-  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...about: Parameters<ReplicaQueries[Name]>) {
-    return this.#machine(id).look(name, ...about);
+  async query<Name extends keyof ReplicaQueries>(
+    id: ReplicaId,
+    name: Name,
+    ...about: Parameters<ReplicaQueries[Name]>
+  ) {
+    return this.#machine(id).query(name, ...about);
   }
 
   close(): void {
@@ -46,6 +50,6 @@ export class InlineHost implements ReplicaHost {
   }
 
   #machine(id: ReplicaId): ReplicaRunner {
-    return present(this.#machines.get(id), `a machine of ${nameOf(id)}`);
+    return assertDefined(this.#machines.get(id), `a machine of ${nameOf(id)}`);
   }
 }

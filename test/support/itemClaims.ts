@@ -1,5 +1,5 @@
 // Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, isReplica } from "../../src/base/ids.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { countAwaitedReplicas } from "../../src/model/cluster/membership.ts";
@@ -126,7 +126,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     return [item, ...siblings].map((one) => priceOf(one?.payload));
   }
   const member = (address: Address | undefined) =>
-    present(
+    assertDefined(
       state.members.find((one) => one.id === address),
       "a replica",
     );
@@ -140,14 +140,14 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     const { id: replica, disk } = member(address);
     const [store, entry] = [replicas.get(replica)?.store, entries(address).at(-1)];
     if (store === undefined && entry !== undefined) return [writtenPrice(entry.operation)];
-    const onDisk = disk.peerDisk?.versions.get(id)?.flatMap(({ item }) => item ?? []) ?? disk.snapshot.items;
+    const onDisk = disk.leaderlessDisk?.versions.get(id)?.flatMap(({ item }) => item ?? []) ?? disk.snapshot.items;
     const items = [...(store?.items.values() ?? onDisk)].filter((item) => itemIdOf(item.id) === id);
     return items.length === 0 ? [GONE] : items.map(({ payload }) => priceOf(payload));
   };
   const initial = state.members.flatMap((one) => applied(one.id)).filter((price) => price !== GONE);
   const everyone = () => state.members.map((one) => one.id);
   const find = (name: string) =>
-    present(
+    assertDefined(
       [...everyone(), ...state.clients.map((one) => one.id)].find((one) => shownName(one) === name),
       name,
     );
@@ -184,8 +184,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const confirms = (message: Message | undefined) =>
     message?.kind === "stored" || (message?.kind === "appendReply" && message.success);
   const got = (from: string) => last.flight?.from === find(from);
-  const actor = () => present(last.actor, "an event");
-  const isCut = (from: Address, to: Address) => state.network.links.get(linkKey(from, to))?.cut;
+  const actor = () => assertDefined(last.actor, "an event");
+  const isCut = (from: Address, to: Address) => state.network.links.get(linkKey(from, to))?.isDisconnected;
   const receipts = (value: string) =>
     monitorOf(state).receipts.filter(({ write }) => writtenPrice(write.operation) === parsePrice(value));
   const hasOutcome = (value: string, outcome: string) => receipts(value).some(({ write }) => write.outcome === outcome);
@@ -199,9 +199,11 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     return isVague(later) || isVague(earlier) || !a || !b || compareVersions(a, b) > 0;
   };
   const hints = (address: Address) =>
-    member(address).disk.peerDisk?.hints.filter(({ stored }) => stored.id === id) ?? [];
+    member(address).disk.leaderlessDisk?.hints.filter(({ stored }) => stored.id === id) ?? [];
   const onDisks = () =>
-    new Set(state.members.flatMap(({ disk }) => disk.peerDisk?.versions.get(id) ?? []).map((one) => one.requestId));
+    new Set(
+      state.members.flatMap(({ disk }) => disk.leaderlessDisk?.versions.get(id) ?? []).map((one) => one.requestId),
+    );
   const isOfKind = (kind: string, message: Message | undefined) =>
     ({
       "Read repair": ["repair", "heldVersions"],
@@ -298,7 +300,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       termAt(member(actor()).disk, last.flight.message.prevLogIndex) !== last.flight.message.prevLogTerm,
     "The deleted item is back|No disk has its tombstone .*": () =>
       everyone().some((one) => !shows(one, "nothing")) &&
-      state.members.every(({ disk }) => (disk.peerDisk?.versions.get(id) ?? []).every(({ item }) => item)),
+      state.members.every(({ disk }) => (disk.leaderlessDisk?.versions.get(id) ?? []).every(({ item }) => item)),
     "It already has #": (value) => holds(actor(), value),
     "@ is paused or busy, so any reply has to wait": (who) =>
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
@@ -312,8 +314,9 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     },
     "@ got no answer to its read": () => asked.size > answers.length,
     "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
-      state.clients.some((one) => one.id === find(who) && one.open.length > 0),
-    "It has asked @": (name) => state.clients.some(({ open }) => open.some(({ target }) => target === find(name))),
+      state.clients.some((one) => one.id === find(who) && one.openOperations.length > 0),
+    "It has asked @": (name) =>
+      state.clients.some(({ openOperations }) => openOperations.some(({ target }) => target === find(name))),
     "@ waits for # to be acknowledged": (_, value) => hasOutcome(value, "pending"),
     "@ learns that # is acknowledged": (_, value) => last.facts.includes("writeAcknowledged") && isAcknowledged(value),
     "@ stops waiting for #": (_, value) => last.facts.includes("writeUnknown") && hasOutcome(value, "unknown"),
@@ -387,7 +390,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       ...state.queue.unordered().flatMap((one) => {
         if (one.kind !== "message" || !isReplica(one.from) || !isReplica(one.to) || carried(one.message).length === 0)
           return [];
-        const label = messages.find(({ flight }) => flight === one.id)?.versions[0];
+        const label = messages.find(({ messageId }) => messageId === one.id)?.versions[0];
         return label && priceOf(label.payload) === carried(one.message).at(-1)
           ? []
           : `message ${one.id} is mislabelled`;

@@ -1,8 +1,8 @@
 // Follows one product in a real session, step by step, as the page does.
 import { onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
-import { after, millis, seconds } from "../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
@@ -26,7 +26,7 @@ export async function startWalk(scenario: object, id = PRODUCT) {
     session,
     store,
     get item() {
-      return present(store.getState().followed, "the followed item");
+      return assertDefined(store.getState().followedItem, "the followed item");
     },
     get story() {
       return selectItemStory(store.getState());
@@ -37,22 +37,22 @@ export async function startWalk(scenario: object, id = PRODUCT) {
     async look() {
       do {
         const frame = await session.pull(id);
-        apply({ ...frame, frame, cut: undefined });
-      } while (store.getState().followed === undefined);
+        apply({ ...frame, frame, branchPoint: undefined });
+      } while (store.getState().followedItem === undefined);
     },
     async give(...commands: readonly UserCommand[]) {
       for (const command of commands) await session.command(command);
       await walk.look();
     },
     async write(client: number, euros: number) {
-      const { payload, embedding } = present(walk.item.latest, "the product");
+      const { payload, embedding } = assertDefined(walk.item.latest, "the product");
       const priced = { ...payload, priceCents: euros * 100 };
       const draft = { kind: "put", id, values: embedding.values, payload: priced } as const;
       await walk.give({ kind: "write", client: clientId(client), draft });
     },
     read: (client: number) => walk.give({ kind: "read", client: clientId(client), id }),
     async wait(milliseconds: number) {
-      await session.runTo(after(store.getState().virtualNow, millis(milliseconds)));
+      await session.runTo(addTime(store.getState().virtualNow, millis(milliseconds)));
       await walk.look();
     },
     async step(direction: StepDirection = "next") {

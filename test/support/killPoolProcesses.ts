@@ -2,7 +2,7 @@
 import { ChildProcess } from "node:child_process";
 import { subscribe } from "node:diagnostics_channel";
 import { once } from "node:events";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { errorMessage } from "../../src/base/formatText.ts";
 import { type ProcessPool, withProcessPool } from "../../src/cli/processPool.ts";
 
@@ -13,7 +13,7 @@ subscribe("child_process", (message) => {
 });
 
 async function killNewestChild(): Promise<void> {
-  const child = present(children.at(-1), "a child process");
+  const child = assertDefined(children.at(-1), "a child process");
   child.kill("SIGKILL");
   await Promise.all([once(child, "exit"), once(child, "disconnect")]);
 }

@@ -48,7 +48,7 @@ export const TEST_STAGE_SIZES: readonly StageSize[] = (
 export function buildLayoutInput(replicaCount: number, clientCount = 3, scope: StageScope = "all"): StageInput {
   const clients = clientIds(clientCount).map((clientId, at) => ({
     clientId,
-    home: replicaId((at % replicaCount) + 1),
+    homeReplica: replicaId((at % replicaCount) + 1),
   }));
   return { ring: replicaIds(replicaCount), clients, groups: [], scope };
 }
@@ -57,7 +57,7 @@ export function buildLayoutInput(replicaCount: number, clientCount = 3, scope: S
 export function withPartition(cast: StageInput, sides: readonly (readonly ReplicaId[])[]): StageInput {
   const withClients = (side: readonly ReplicaId[]): readonly Address[] => [
     ...side,
-    ...cast.clients.flatMap(({ clientId, home }) => (side.includes(home) ? [clientId] : [])),
+    ...cast.clients.flatMap(({ clientId, homeReplica }) => (side.includes(homeReplica) ? [clientId] : [])),
   ];
   return { ...cast, groups: sides.map(withClients) };
 }
@@ -83,7 +83,7 @@ function listLabelBoxes({
   clients,
   regions,
   links,
-  tag,
+  partitionLabel,
   controller,
   countdowns = [],
   inSync,
@@ -91,18 +91,18 @@ function listLabelBoxes({
 }: StageLayout): readonly (readonly [string, Box])[] {
   const signs: (readonly [string, Box | undefined])[] = [
     ...replicas.map(
-      ({ replicaId: id, card, own }) =>
-        [`card of r${id}`, (own ?? sizes).shows === "nothing" ? undefined : card] as const,
+      ({ replicaId: id, card, ownSizes }) =>
+        [`card of r${id}`, (ownSizes ?? sizes).visibleParts === "nothing" ? undefined : card] as const,
     ),
-    ...clients.map(({ clientId, pill }) => [`client ${clientId}`, pill] as const),
+    ...clients.map(({ clientId, clientBox }) => [`client ${clientId}`, clientBox] as const),
     ...clients.map(({ clientId, label }) => [`words of client ${clientId}`, label] as const),
     ...regions.map(({ name, label }) => [name, label] as const),
     ...links.map(
-      ({ from, to, labelAt, tellsGap, tellsFar }) =>
-        [`distance ${from}-${to}`, tellsGap || tellsFar ? labelBox(labelAt) : undefined] as const,
+      ({ from, to, labelCentre, showsRegionRoundTrip, showsLatency }) =>
+        [`distance ${from}-${to}`, showsRegionRoundTrip || showsLatency ? labelBox(labelCentre) : undefined] as const,
     ),
     ...replicas.map(({ lossNote }) => ["note on lost writes", lossNote] as const),
-    ["tag", tag],
+    ["tag", partitionLabel],
     ["controller", controller],
     ...countdowns.map((box) => ["countdown", box] as const),
     ...(inSync?.labels ?? []).map((box) => ["in-sync label", box] as const),
@@ -120,12 +120,12 @@ function isNear(piece: Segment, box: Box, reach: number): boolean {
 
 /** Lists elements that are off the stage, overlap each other or touch the partition line. */
 export function findLayoutOverlaps(layout: StageLayout): readonly string[] {
-  const { size, sizes, replicas, wall } = layout;
+  const { size, sizes, replicas, partitionBoundary } = layout;
   const signs = listLabelBoxes(layout);
   const stage = { x: 0, y: 0, ...size };
-  const half = ((wall?.width ?? 0) + PARTITION_EDGE_WIDTH) / 2 - OVERLAP_TOLERANCE;
-  const walls = [...(wall?.lines ?? []), ...(wall?.marks ?? [])].flatMap(segmentsOf);
-  const reachOf = ({ own }: ReplicaLayout) => (own ?? sizes).reach;
+  const half = ((partitionBoundary?.width ?? 0) + PARTITION_EDGE_WIDTH) / 2 - OVERLAP_TOLERANCE;
+  const walls = [...(partitionBoundary?.lines ?? []), ...(partitionBoundary?.marks ?? [])].flatMap(segmentsOf);
+  const reachOf = ({ ownSizes }: ReplicaLayout) => (ownSizes ?? sizes).outerRadius;
   const faults: string[] = [];
   for (const [at, [name, box]] of signs.entries()) {
     if (!encloses(stage, box)) faults.push(`${name} off the stage`);
@@ -151,16 +151,18 @@ export function findLayoutOverlaps(layout: StageLayout): readonly string[] {
 
 /** Lists links between sides that the partition line misses, and links within a side that it crosses. */
 export function findWrongPartitionCrossings(
-  { links, wall, isCrowd, clients }: StageLayout,
+  { links, partitionBoundary, hasClientColumns, clients }: StageLayout,
   { groups }: StageInput,
 ): readonly string[] {
-  const lines = wall?.lines.flatMap(segmentsOf) ?? [];
-  const all = [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])];
+  const lines = partitionBoundary?.lines.flatMap(segmentsOf) ?? [];
+  const all = [...lines, ...(partitionBoundary?.marks.flatMap(segmentsOf) ?? [])];
   // Crowded layouts do not draw client links.
-  const drawn = links.filter(({ from }) => !isCrowd || clients.every(({ clientId }) => clientId !== from));
+  const drawn = links.filter(({ from }) => !hasClientColumns || clients.every(({ clientId }) => clientId !== from));
   return drawn.flatMap(({ from, to, path }) => {
     const isCut = partitionGroupIndex(groups, from) !== partitionGroupIndex(groups, to);
-    const isCrossed = withPartitionCrossing({ ...path, wallAt: undefined }, isCut ? all : lines).wallAt !== undefined;
+    const isCrossed =
+      withPartitionCrossing({ ...path, partitionFraction: undefined }, isCut ? all : lines).partitionFraction !==
+      undefined;
     return isCut === isCrossed ? [] : [`${from}-${to} ${isCut ? "is left whole" : "is cut"}`];
   });
 }

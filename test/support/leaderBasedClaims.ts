@@ -52,7 +52,7 @@ export function matchesReportedFaults(t: ClusterOracle, words: string, isWith: (
         const { conditions, status } = t.member(id);
         if (what === "down") return !t.isAlive(id);
         if (what === "paused") return t.isPaused(id);
-        if (what === "corrupted") return status.quarantined;
+        if (what === "corrupted") return status.isQuarantined;
         if (what === "writes") return conditions.refusesWrites;
         return t.isAlive(id) && !isWith(id) && areIsolated(t, who) === (what === "isolated");
       }),
@@ -101,8 +101,11 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
   [/^How could that happen$/, (t) => t.gone > 0],
   [/^(?:The search did not find|The search still found|The search found a stale) “.*”$/, (t) => t.lost > 0],
   [/^The (?:write|deletion|latest update) was acknowledged and then lost$/, (t) => t.lost > 0],
-  [/^The products are being re-embedded one by one$/, (t) => (t.run.state.workload.reembedding?.left.length ?? 0) > 0],
-  [/^Wait for re-embedding to finish$/, (t) => (t.run.state.workload.reembedding?.left.length ?? 0) > 0],
+  [
+    /^The products are being re-embedded one by one$/,
+    (t) => (t.run.state.workload.reembedding?.remaining.length ?? 0) > 0,
+  ],
+  [/^Wait for re-embedding to finish$/, (t) => (t.run.state.workload.reembedding?.remaining.length ?? 0) > 0],
   [
     /^The clients use two different embedding models$/,
     (t) => new Set(t.clients.map((id) => modelUsedBy(t.run.state.workload, id))).size === 2,
@@ -190,7 +193,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^Replicas that are down, paused or corrupted cannot vote$/, () => true],
   [
     /^Only a leader can repair (?:the others|them, but none is healthy enough to lead)$/,
-    (t) => t.members.some(({ status }) => status.quarantined),
+    (t) => t.members.some(({ status }) => status.isQuarantined),
   ],
   [/^Any writes it is missing will be lost$/, () => true],
   [/^The replicas are electing (?:a new|their first) leader$/, (t) => noLeader(t) && electable(t)],
@@ -418,7 +421,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^What is (r\d) missing by now$/, (t, [, who = ""]) => t.member(parseFirstReplicaId(who)).conditions.refusesWrites],
   [
     /^The leader is sending the data again to repair the corruption$/,
-    (t) => t.members.some(({ status }) => status.quarantined),
+    (t) => t.members.some(({ status }) => status.isQuarantined),
   ],
   // Lost writes.
   [/^(\d+) acknowledged writes? (?:was|were) lost$/, (t, [, many]) => t.gone === Number(many)],

@@ -20,9 +20,9 @@ function isOnLargestSide(t: ClusterOracle): (id: number) => boolean {
 
 /** Whether another replica has a newer version of some item than replica `id` has. */
 function lacks(t: ClusterOracle, id: number): boolean {
-  const own = t.members[id - 1]?.disk.peerDisk?.versions;
+  const own = t.members[id - 1]?.disk.leaderlessDisk?.versions;
   return t.members.some(({ disk }) =>
-    [...(disk.peerDisk?.versions ?? [])].some(([item, held]) => {
+    [...(disk.leaderlessDisk?.versions ?? [])].some(([item, held]) => {
       const [newest, mine] = [held.at(-1)?.version, own?.get(item)?.at(-1)?.version];
       return newest !== undefined && (mine === undefined || compareVersions(newest, mine) > 0);
     }),
@@ -109,7 +109,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
     /^Other replicas (?:hold missed|keep new) writes and deliver them later \(hinted handoff\)$/,
     (t) => settings(t).hintedHandoff,
   ],
-  [/^No hint is waiting$/, (t) => t.members.every(({ disk }) => disk.peerDisk?.hints.length === 0)],
+  [/^No hint is waiting$/, (t) => t.members.every(({ disk }) => disk.leaderlessDisk?.hints.length === 0)],
   [/^The replicas periodically compare their data \(anti-entropy\)$/, (t) => settings(t).antiEntropy],
   [/^A stale product is repaired when a client reads it \(read repair\)$/, (t) => settings(t).readRepair !== "off"],
   [
@@ -181,10 +181,10 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   ...MEMBERSHIP_CLAIMS,
   [
     /^The replicas exchange their data first, so that no write is lost$/,
-    (t) => t.run.state.group?.orders[0] !== undefined,
+    (t) => t.run.state.group?.requests[0] !== undefined,
   ],
   [
     /^The replicas must exchange their data first, but a partition prevents it$/,
-    (t) => t.run.state.group?.orders[0] !== undefined && t.hasCut,
+    (t) => t.run.state.group?.requests[0] !== undefined && t.hasCut,
   ],
 ];

@@ -23,11 +23,11 @@ import {
 /** Hash ranges of a replica's ring. */
 const RANGES = 16;
 
-/** The `count`-th recent write, coordinated by `writer` and stored on `copies` replicas. */
+/** The `count`-th recent write, coordinated by `writer` and stored on `replicaCount` replicas. */
 export function aWrittenItem(
   writer: ReplicaId,
   count: number,
-  copies: number,
+  replicaCount: number,
   parts: Partial<WrittenItem> = {},
 ): WrittenItem {
   const stamp = { at: millis(4_000 + 20 * count), coordinator: writer, life: ZERO, count };
@@ -36,7 +36,7 @@ export function aWrittenItem(
     name: `Product ${count}`,
     version: { term: term(0), logIndex: logIndex(0), stamp },
     isDeleted: false,
-    copies,
+    replicaCount,
     isOverwritten: false,
     ...parts,
   };
@@ -63,7 +63,7 @@ export function aLeaderlessReplica(
   hints: LeaderlessFrame["hints"] = [],
   parts: Partial<ReplicaFrame> = {},
 ): ReplicaFrame {
-  const lacks = differing.length;
+  const staleItemCount = differing.length;
   const ranges = Array.from({ length: RANGES }, (_, at) => !differing.includes(at));
   const status = {
     role: "peer",
@@ -72,8 +72,8 @@ export function aLeaderlessReplica(
     leaderId: undefined,
     vectorCount: 241,
   } as const;
-  const peer = { lacks, ranges, hints, standings: parseItemStates(signs) };
-  return { ...aReplica(id, { strip: [], status }), peer, ...parts };
+  const leaderless = { staleItemCount, ranges, hints, itemStatuses: parseItemStates(signs) };
+  return { ...aReplica(id, { logCells: [], status }), leaderless, ...parts };
 }
 
 const tenItems: readonly WrittenItem[] = [
@@ -97,7 +97,7 @@ const partedGroups = [[r1, r2, r3, r5, c1, c2], [r4]];
  */
 export const leaderlessFive: Frame = aFrame({
   config: aConfig(5, { mode: "leaderless", writeQuorum: 3, readQuorum: 2 }),
-  written: tenItems,
+  recentWrites: tenItems,
   replicas: [
     aLeaderlessReplica(r1, "=======+++", [], [{ to: r4, count: 1 }]),
     aLeaderlessReplica(r2, "=======+++"),
@@ -109,12 +109,12 @@ export const leaderlessFive: Frame = aFrame({
   leaderships: [],
   groups: partedGroups,
   partitionedAt: millis(4_278),
-  cuts: cutsBetween(partedGroups),
+  disconnectedLinks: cutsBetween(partedGroups),
   clients: [
-    aClient(c1, r2, { open: 1, last: anOperation(r2, { outcome: "open", endedAt: undefined }) }),
+    aClient(c1, r2, { openRequestCount: 1, last: anOperation(r2, { outcome: "open", endedAt: undefined }) }),
     aClient(c2, r5, {
-      open: 1,
-      last: anOperation(r5, { what: "search", id: "", outcome: "open", endedAt: undefined }),
+      openRequestCount: 1,
+      last: anOperation(r5, { operation: "search", id: "", outcome: "open", endedAt: undefined }),
     }),
   ],
   flights: [
@@ -131,7 +131,7 @@ export const leaderlessFive: Frame = aFrame({
 /** Two replicas wrote the same item concurrently, an acknowledged write is lost, and r1 is down. */
 export const leaderlessTrouble: Frame = aFrame({
   config: aConfig(3, { mode: "leaderless", writeQuorum: 2, readQuorum: 2 }),
-  written: [
+  recentWrites: [
     aWrittenItem(r1, 1, 3),
     aWrittenItem(r2, 2, 2, { isDeleted: true }),
     aWrittenItem(r3, 3, 3, { isOverwritten: true }),
@@ -151,14 +151,14 @@ export const leaderlessTrouble: Frame = aFrame({
 export function leaderlessCrowd(count: number): Frame {
   const ids = replicaIds(count);
   const away = ids.filter((id) => id % 3 === 0);
-  const written = Array.from({ length: 10 }, (_, at) => {
+  const recentWrites = Array.from({ length: 10 }, (_, at) => {
     const writer = ids[(at * 2) % count] ?? r1;
     return aWrittenItem(writer, at, at < 7 ? count : count - away.length);
   });
   return aFrame({
     virtualNow: seconds(5),
     config: aConfig(count, { mode: "leaderless" }),
-    written,
+    recentWrites,
     replicas: ids.map((id) =>
       id % 3 === 0
         ? aLeaderlessReplica(id, "=======.<.", [id, 8, 12])

@@ -1,5 +1,5 @@
 /** Runs randomly configured leaderless clusters under every kind of fault, and then lets them converge. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, clientIds, replicaIds } from "../../src/base/ids.ts";
 import {
   nextBelow,
@@ -10,7 +10,7 @@ import {
   rngStream,
   Stream,
 } from "../../src/base/rng.ts";
-import { after, type Micros, micros, millis, seconds, ZERO } from "../../src/base/units.ts";
+import { addTime, type Micros, micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../src/model/cluster/validateCommand.ts";
 import { convergenceBound } from "../../src/model/observers/leaderless/leaderlessVerdicts.ts";
@@ -58,7 +58,7 @@ function pickQuorum(rng: RngState, most: number): number {
 function anyQuality(rng: RngState): LinkQuality {
   const low = millis(nextBetween(rng, 1, 20));
   return {
-    latency: { kind: "uniform", low, high: after(low, millis(nextBetween(rng, 0, 40))) },
+    latency: { kind: "uniform", low, high: addTime(low, millis(nextBetween(rng, 0, 40))) },
     loss: nextChance(rng, 0.5) ? nextFraction(rng) * 0.3 : 0,
     duplication: nextChance(rng, 0.5) ? nextFraction(rng) * 0.3 : 0,
     reordering: nextChance(rng, 0.5) ? nextFraction(rng) : 0,
@@ -169,7 +169,7 @@ function buildFault(kind: LeaderlessFault, rng: RngState, { state }: InlineRun):
     case "delete":
       return { kind: "write", client, draft: { kind: "delete", id: itemId } };
     case "write": {
-      const { payload, embedding } = present(pick(rng, CONTENDED_DATASET.items).drafts[0], "a draft");
+      const { payload, embedding } = assertDefined(pick(rng, CONTENDED_DATASET.items).drafts[0], "a draft");
       return { kind, client, draft: { kind: "put", id: itemId, values: embedding, payload } };
     }
     default:
@@ -196,7 +196,7 @@ function healAndStopWorkload(run: InlineRun): void {
 /** Replicas drop tombstones at different times and differ meanwhile, so wait for a short grace period to pass. */
 function tombstoneExpiryWait({ state }: InlineRun): Micros {
   const { tombstoneGrace } = leaderlessConfigOf(state.config.cluster);
-  return tombstoneGrace < seconds(10) ? after(tombstoneGrace, seconds(4)) : ZERO;
+  return tombstoneGrace < seconds(10) ? addTime(tombstoneGrace, seconds(4)) : ZERO;
 }
 
 /** Runs one seed. `told` lists the injected commands, for failure messages. */
@@ -217,8 +217,8 @@ export function runLeaderlessFuzz(
     run.command(command);
   }
   healAndStopWorkload(run);
-  const quiet = after(convergenceBound(run.state), config.workload.clientTimeout);
-  run.runFor(after(after(quiet, tombstoneExpiryWait(run)), seconds(3)));
+  const quiet = addTime(convergenceBound(run.state), config.workload.clientTimeout);
+  run.runFor(addTime(addTime(quiet, tombstoneExpiryWait(run)), seconds(3)));
   return { run, monitor, told };
 }
 

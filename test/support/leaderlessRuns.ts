@@ -1,7 +1,7 @@
 /** Runs a leaderless cluster with given settings under random faults, and then lets it converge. */
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { after, type Micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { convergenceBound } from "../../src/model/observers/leaderless/leaderlessVerdicts.ts";
@@ -18,7 +18,7 @@ export const CONTENDED_DATASET = { ...colours, items: items.slice(0, 12), initia
 
 const CLIENTS = 3;
 
-export const CHECKERS_WITHOUT_VIEW: MonitorOptions = { verdicts: true, customers: true, view: false };
+export const CHECKERS_WITHOUT_VIEW: MonitorOptions = { verdicts: true, answerQuality: true, view: false };
 
 export interface LeaderlessRunOptions {
   readonly seed: number;
@@ -109,7 +109,7 @@ export function runLeaderlessWithFaults(parts: LeaderlessRunOptions): Leaderless
   }
   healAndStopWorkload(run);
   // Outstanding requests finish within the client timeout.
-  run.runFor(after(after(convergenceBound(run.state), config.workload.clientTimeout), seconds(1)));
+  run.runFor(addTime(addTime(convergenceBound(run.state), config.workload.clientTimeout), seconds(1)));
   return { run, monitor };
 }
 
@@ -120,10 +120,10 @@ export function areReplicasEqual({ run }: LeaderlessRun): boolean {
 }
 
 export function listViolatedGuarantees({ run, monitor }: LeaderlessRun): readonly VerdictName[] {
-  return monitor.judged(run.state).flatMap(({ name, brokenPromise }) => (brokenPromise ? [name] : []));
+  return monitor.listVerdicts(run.state).flatMap(({ name, brokenPromise }) => (brokenPromise ? [name] : []));
 }
 
 /** Includes properties that the settings do not guarantee. */
 export function listViolatedProperties({ run, monitor }: LeaderlessRun): readonly VerdictName[] {
-  return monitor.judged(run.state).flatMap(({ name, count }) => (count > 0 ? [name] : []));
+  return monitor.listVerdicts(run.state).flatMap(({ name, count }) => (count > 0 ? [name] : []));
 }

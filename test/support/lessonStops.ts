@@ -1,7 +1,7 @@
 // Helpers for loading a lesson and stepping through it in an in-process session.
 
 import { onTestFinished } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import {
@@ -35,7 +35,7 @@ export async function lessonStops(scenario: LoadedLesson) {
   await session.open(scenario.inputs, scenario.at);
   const stopAt = async (at: number, step: LessonPhase) => {
     const lessonProgress = { ...begun, sceneIndex: at, step };
-    await session.seek(present(getStopTime(lessonProgress), "the instant of a stop"));
+    await session.seek(assertDefined(getStopTime(lessonProgress), "the instant of a stop"));
     return { lessonProgress, frame: await session.pull() };
   };
   return { session, stopAt };

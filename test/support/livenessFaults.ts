@@ -2,10 +2,10 @@
  * Seeded faults for liveness tests: crashes, pauses, partitions and one-way link failures, but no change in link
  * quality. The gaps between faults are long enough to check that the cluster recovers.
  */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, nextBetween, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { after, type Micros, millis, ZERO } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { pick } from "./chaos.ts";
 import type { ScheduledTestCommand } from "./checkedRuns.ts";
@@ -50,7 +50,7 @@ function blockInbound({ rng, replicas }: Plan): readonly Command[] {
 
 function partition({ rng, replicas }: Plan): Command {
   const groups: ReplicaId[][] = [[], []];
-  for (const id of replicas) present(groups[nextBelow(rng, 2)], "a group").push(id);
+  for (const id of replicas) assertDefined(groups[nextBelow(rng, 2)], "a group").push(id);
   return { kind: "partition", groups: groups.filter((group) => group.length > 0) };
 }
 
@@ -79,7 +79,7 @@ export function generateLivenessFaults(
   const commands: ScheduledTestCommand[] = [];
   for (let at = ZERO; ; ) {
     const brief = nextBelow(plan.rng, 2) === 0;
-    at = after(at, millis(brief ? nextBetween(plan.rng, 1, 400) : nextBetween(plan.rng, 400, 6_000)));
+    at = addTime(at, millis(brief ? nextBetween(plan.rng, 1, 400) : nextBetween(plan.rng, 400, 6_000)));
     if (at >= until) return commands;
     for (const command of pickFault(plan)) commands.push({ at, command });
   }

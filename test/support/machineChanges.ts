@@ -1,8 +1,8 @@
 /** Makes a sharded cluster's machines join, leave, crash and restart at random, while checking placement invariants. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { nextBelow, rngStream } from "../../src/base/rng.ts";
-import { after, type Micros, millis } from "../../src/base/units.ts";
+import { addTime, type Micros, millis } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 
@@ -10,8 +10,8 @@ import type { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 export function assertValidLifecycles(run: ShardedRun): void {
   for (const shard of run.shards) {
     const running = new Set<ReplicaId>(shard.replicas.keys());
-    const obey = shard.obey.bind(shard);
-    shard.obey = (orders) => {
+    const obey = shard.applyLifecycleRequests.bind(shard);
+    shard.applyLifecycleRequests = (orders) => {
       for (const { kind, id } of orders) {
         if (running.has(id) !== (kind === "stop")) throw new Error(`r${id} cannot ${kind}`);
         if (kind === "stop") running.delete(id);
@@ -39,7 +39,7 @@ const KINDS = ["addMachine", "removeMachine", "crash", "restart", "wipe", "pause
 function pickChange(run: ShardedRun, draw: (below: number) => number, isKind: (kind: Command["kind"]) => boolean) {
   const kind = KINDS[draw(KINDS.length)] ?? "crash";
   const { machines } = run.sharded.state;
-  const machine = present(machines[draw(machines.length)], "a machine").id;
+  const machine = assertDefined(machines[draw(machines.length)], "a machine").id;
   const half = machines.map(({ id }) => id).filter(() => draw(2) === 0);
   const rest = machines.map(({ id }) => id).filter((id) => !half.includes(id));
   const command: Command =
@@ -65,7 +65,7 @@ export function changeMachinesAtRandom(
 ): void {
   const rng = rngStream(seed, 77);
   while (run.at < until) {
-    run.runUntil(after(run.at, millis(10 + nextBelow(rng, 130))));
+    run.runUntil(addTime(run.at, millis(10 + nextBelow(rng, 130))));
     const command = pickChange(run, (below) => nextBelow(rng, below), isKind);
     if (command !== undefined) give(command);
     assertValidPlacement(run);
@@ -77,9 +77,9 @@ export function healAndAwaitMoves(run: ShardedRun, timeout: Micros): boolean {
   const { state } = run.sharded;
   run.command({ kind: "heal" });
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: replicaId(id) });
-  const end = after(run.at, timeout);
-  while (run.at < end && state.table.flat().some((machine, at) => machine !== state.wanted.flat()[at])) {
-    run.runUntil(after(run.at, millis(100)));
+  const end = addTime(run.at, timeout);
+  while (run.at < end && state.table.flat().some((machine, at) => machine !== state.targetTable.flat()[at])) {
+    run.runUntil(addTime(run.at, millis(100)));
   }
   assertValidPlacement(run);
   return run.at < end;

@@ -13,7 +13,7 @@ import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
 const NAMES = "r\\d(?:(?:, | and )r\\d)*";
 
 const placeOf = (t: ClusterOracle, who: string) => membershipOf(t.run.state, parseFirstReplicaId(who));
-const pendingRequest = (t: ClusterOracle) => t.run.state.group?.orders[0];
+const pendingRequest = (t: ClusterOracle) => t.run.state.group?.requests[0];
 const isChanging = (t: ClusterOracle) => pendingRequest(t)?.kind === "members";
 const isGrouped = (t: ClusterOracle) => t.run.state.group !== undefined;
 const upOf = (t: ClusterOracle) => t.members.filter(({ alive }) => alive).map(({ id }) => id);

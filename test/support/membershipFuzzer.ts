@@ -70,7 +70,7 @@ export function runMembershipFuzz(seed: number, steps = 30, config = randomMembe
   const rng = rngStream(seed, Stream.faults, 22);
   for (let step = 0; step < steps; step += 1) {
     run.runFor(millis(pick(rng, [1, 15, 40, 100, 300, 600])));
-    const isChange = nextChance(rng, 0.4) && (state.group?.orders.length ?? 0) < 3;
+    const isChange = nextChance(rng, 0.4) && (state.group?.requests.length ?? 0) < 3;
     const command = isChange ? anyChange(rng, state) : anyFault(rng, state);
     if (validateCommand(state, command) === undefined) run.command(command);
   }
@@ -80,7 +80,7 @@ export function runMembershipFuzz(seed: number, steps = 30, config = randomMembe
     if (!alive && !hasLeft(state, id)) run.command({ kind: "restart", replicaId: id });
   run.runFor(seconds(2));
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
-  for (let wait = 0; wait < 30 && (wait < 2 || (state.group?.orders.length ?? 0) > 0); wait += 1)
+  for (let wait = 0; wait < 30 && (wait < 2 || (state.group?.requests.length ?? 0) > 0); wait += 1)
     run.runFor(seconds(1));
   run.runFor(seconds(1));
   return group;
@@ -104,7 +104,7 @@ export function findViolationsAtRest(group: MembershipRun): readonly string[] {
   if (new Set(terms).size < terms.length) faults.push("two leaders in one term");
   const leader = liveLeader(state);
   if (leader === undefined) return waitsForRemovedVoters(group) ? faults : [...faults, "nobody leads"];
-  if ((state.group?.orders.length ?? 0) > 0) faults.push("an order has not ended");
+  if ((state.group?.requests.length ?? 0) > 0) faults.push("an order has not ended");
   const members = allMembersOf(committedMembers(state)).map((id) => state.members[slotOf(id)]?.status.digest);
   if (members.some((digest) => digest?.low !== leader.status.digest.low)) faults.push("members differ");
   if (state.config.cluster.mode === "asynchronous") return faults;

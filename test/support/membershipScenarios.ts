@@ -1,5 +1,5 @@
 /** A harness for membership change tests, and two scenarios that are unsafe when a safety rule is off. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientId, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
@@ -50,7 +50,7 @@ export class MembershipRun {
   readonly events: ClusterEvent[] = [];
 
   constructor(config: RunConfig = membershipTestConfig(), dataset: DatasetContent = tinyDataset) {
-    this.run = withMonitor(new InlineRun(config, dataset), { verdicts: true, customers: false, view: false });
+    this.run = withMonitor(new InlineRun(config, dataset), { verdicts: true, answerQuality: false, view: false });
     this.run.state.observer = combineObservers([{ fact: (event) => this.events.push(event) }]);
   }
 
@@ -83,7 +83,7 @@ export class MembershipRun {
   }
 
   get leader(): ReplicaId {
-    return present(liveLeader(this.run.state), "a leader").id;
+    return assertDefined(liveLeader(this.run.state), "a leader").id;
   }
 
   get lost(): number {
@@ -94,7 +94,7 @@ export class MembershipRun {
   get broken(): readonly string[] {
     const { state } = this.run;
     return monitorOf(state)
-      .judged(state)
+      .listVerdicts(state)
       .flatMap(({ name, count }) => (count > 0 ? [name] : []));
   }
 
@@ -102,7 +102,7 @@ export class MembershipRun {
   get brokenPromises(): readonly string[] {
     const { state } = this.run;
     return monitorOf(state)
-      .judged(state)
+      .listVerdicts(state)
       .flatMap(({ name, brokenPromise, message }) => (brokenPromise ? [`${name}: ${message}`] : []));
   }
 }

@@ -1,6 +1,6 @@
 /** A narrated run that takes its commands from the stage's real menus. */
 
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
@@ -64,7 +64,7 @@ export class MenuRun extends NarratedRun {
   }
 
   get #unsharded(): InlineRun {
-    return present(this.run instanceof InlineRun ? this.run : undefined, "a run without shards");
+    return assertDefined(this.run instanceof InlineRun ? this.run : undefined, "a run without shards");
   }
 
   #send(command: UserCommand): CommandOutcome {
@@ -74,10 +74,10 @@ export class MenuRun extends NarratedRun {
     const problem = validateUserCommand(run.state, command);
     if (problem !== undefined) {
       this.rejections.push(problem);
-      return { taken: false, problem };
+      return { isAccepted: false, problem };
     }
     run.command(command);
-    return { taken: true, at: run.at };
+    return { isAccepted: true, at: run.at };
   }
 
   /** Ignores the sentences that none of `claims` covers. */
@@ -93,7 +93,7 @@ export class MenuRun extends NarratedRun {
   }
 
   replica(id: ReplicaId): ReplicaSummary {
-    return present(
+    return assertDefined(
       this.store.getState().replicas.find((one) => one.replicaId === id),
       "the replica",
     );
@@ -108,6 +108,6 @@ export class MenuRun extends NarratedRun {
 
   /** Chooses a top-level entry of a replica's menu. */
   async choose(id: ReplicaId, name: string): Promise<void> {
-    await present(this.menuOf(id).find((entry) => entry.name === name)?.perform, name)(this.services);
+    await assertDefined(this.menuOf(id).find((entry) => entry.name === name)?.perform, name)(this.services);
   }
 }

@@ -1,5 +1,5 @@
 /** A sharded or unsharded run with the story that the page would show, and the complete trace to judge it by. */
-import { after, type Micros } from "../../src/base/units.ts";
+import { addTime, type Micros } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
@@ -40,9 +40,9 @@ export class NarratedRun {
 
   storyAfter(span: Micros): Story {
     const { run } = this;
-    run.runUntil(after(run.at, span));
+    run.runUntil(addTime(run.at, span));
     const frame = run instanceof InlineRun ? captureRunFrame(run) : captureShardedFrame(run);
-    this.#apply({ ...frame, frame, cut: undefined });
+    this.#apply({ ...frame, frame, branchPoint: undefined });
     return selectShardedStory(this.store.getState()) ?? selectStory(this.store.getState());
   }
 

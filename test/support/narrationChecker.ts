@@ -3,10 +3,10 @@
  * must be valid and do what its label says.
  */
 
-import { assertNever, present } from "../../src/base/assert.ts";
+import { assertDefined, assertNever } from "../../src/base/assert.ts";
 import { clientId, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { after, type Micros, millis, seconds, ZERO } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { remainingReplicas } from "../../src/model/cluster/membership.ts";
@@ -52,7 +52,7 @@ export function findStyleProblems(story: Story): readonly string[] {
     const term = NONSTANDARD_TERMS.exec(words);
     if (term !== null) faults.push(`“${term[0]}” in: ${words}`);
   }
-  for (const step of [story.more, story.step, story.otherStep]) {
+  for (const step of [story.secondaryButton, story.step, story.alternativeButton]) {
     if (step !== undefined && step.label.length > MAX_LABEL) faults.push(`a long button: ${step.label}`);
   }
   if (story.step !== undefined && story.question === undefined) faults.push(`no question for: ${story.step.label}`);
@@ -61,10 +61,12 @@ export function findStyleProblems(story: Story): readonly string[] {
   return faults;
 }
 
-/** Reports a question that names a different replica from the story's `about` field. */
-function wrongAbout({ about, question = "" }: Story): readonly string[] {
+/** Reports a question that names a different replica from the story's `subjectId` field. */
+function wrongAbout({ subjectId, question = "" }: Story): readonly string[] {
   const named = parseReplicaIds(question);
-  return named.length === 0 || named.some((id) => id === about) ? [] : [`about ${about}, and asks: ${question}`];
+  return named.length === 0 || named.some((id) => id === subjectId)
+    ? []
+    : [`about ${subjectId}, and asks: ${question}`];
 }
 
 /** Splits text into sentences, without their final punctuation. */
@@ -211,7 +213,7 @@ export function findButtonProblem(
         const { kind } = command.kind === "aimed" ? command.verb : command;
         return at === action.at && ["crash", "partition", "isolate", "cut"].includes(kind);
       });
-      return done && action.copies === truth.majority ? undefined : `“${label}”, and nothing was done then`;
+      return done && action.quorumSize === truth.majority ? undefined : `“${label}”, and nothing was done then`;
     }
     case "search": {
       const saved = state.feed.find(({ sequence }) => sequence === action.sequence)?.fact;
@@ -233,7 +235,7 @@ export function findButtonProblem(
         ? undefined
         : `“${label}” without a countdown`;
     case "endScript":
-      return state.travelled.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
+      return state.extent.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
     case "closePanel":
       return !isSearchOpen(state) ? `“${label}”, and no search is open` : undefined;
     case "showShard":
@@ -251,27 +253,27 @@ export function findButtonProblem(
 }
 
 export function captureRunFrame(run: InlineRun, scriptEnd?: Micros): Frame {
-  const { now: end, facts } = run.state;
-  const travelled = { end, fact: facts.last, branch: 0, scriptEnd };
+  const { now: end, eventSequence } = run.state;
+  const extent = { end, lastSequence: eventSequence.last, branch: 0, scriptEnd };
   return buildFrame(run.state, {
     runId: 1,
-    playing: true,
+    isPlaying: true,
     playbackRate: 1,
-    reachedRate: 1,
+    actualRate: 1,
     failure: undefined,
-    travelled,
+    extent,
   });
 }
 
 /** A random fault, repair, settings change or client request. */
 function randomCommand(rng: RngState, ids: readonly ReplicaId[], setting: NarrationScenario["setting"]): Command {
   const total = ids.length;
-  const id = present(ids[nextBelow(rng, total)], "a server");
-  const other = present(ids[nextBelow(rng, total)], "a server");
+  const id = assertDefined(ids[nextBelow(rng, total)], "a server");
+  const other = assertDefined(ids[nextBelow(rng, total)], "a server");
   const near = [...ids, ...clientIds(3)].filter(() => nextChance(rng, 0.4));
-  const client = present(clientIds(3)[nextBelow(rng, 3)], "a shop");
-  const { id: item, drafts } = present(tinyDataset.items[nextBelow(rng, tinyDataset.items.length)], "an item");
-  const { payload, embedding: values } = present(drafts[0], "a draft");
+  const client = assertDefined(clientIds(3)[nextBelow(rng, 3)], "a shop");
+  const { id: item, drafts } = assertDefined(tinyDataset.items[nextBelow(rng, tinyDataset.items.length)], "an item");
+  const { payload, embedding: values } = assertDefined(drafts[0], "a draft");
   const choices: readonly Command[] = [
     { kind: "crash", replicaId: id },
     { kind: "restart", replicaId: id },
@@ -289,7 +291,7 @@ function randomCommand(rng: RngState, ids: readonly ReplicaId[], setting: Narrat
     { kind: "write", client, draft: { kind: "put", id: item, values, payload }, to: id },
     { kind: "search", client, values, k: 5 },
   ];
-  return present(choices[nextBelow(rng, choices.length)], "a trouble");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a trouble");
 }
 
 const SLOWER: LinkQuality = { ...DEFAULT_NETWORK.quality, latency: { kind: "constant", value: millis(20) } };
@@ -297,8 +299,8 @@ const SLOWER: LinkQuality = { ...DEFAULT_NETWORK.quality, latency: { kind: "cons
 /** Slows down a random replica or link, or restores its speed. */
 export function randomSlowdown(rng: RngState): Command {
   const ids = replicaIds(3);
-  const one = present(ids[nextBelow(rng, 3)], "a server");
-  const other = present([...ids, clientId(one)].filter((id) => id !== one)[nextBelow(rng, 3)], "another end");
+  const one = assertDefined(ids[nextBelow(rng, 3)], "a server");
+  const other = assertDefined([...ids, clientId(one)].filter((id) => id !== one)[nextBelow(rng, 3)], "another end");
   return nextChance(rng, 0.5)
     ? { kind: "slow", replicaId: one, factor: nextChance(rng, 0.7) ? 5 : 1 }
     : { kind: "setLink", from: one, to: other, quality: nextChance(rng, 0.6) ? SLOWER : undefined };
@@ -349,7 +351,8 @@ function nextCommands(
 ): readonly UserCommand[] {
   const { setting, only, obeys = 0.3, replaces = false } = reading;
   const ids = remainingReplicas(state).map(({ id }) => id);
-  const action = (story.step?.label.startsWith("Replace") === true && !replaces ? story.more : story.step)?.action;
+  const action = (story.step?.label.startsWith("Replace") === true && !replaces ? story.secondaryButton : story.step)
+    ?.action;
   if (action?.kind === "give" && nextChance(rng, obeys)) return action.commands;
   if (reading.draw !== undefined) return reading.draw(rng, ids);
   let drawn = randomCommand(rng, ids, setting);
@@ -406,7 +409,7 @@ export function checkNarration(
   let troubleAt = seconds(1);
   let story: Story = selectStory(store.getState());
   const end = seconds(reading.isLate === true ? 15 : caseCount(15, 8));
-  for (let at = millis(100); at <= end; at = after(at, millis(80))) {
+  for (let at = millis(100); at <= end; at = addTime(at, millis(80))) {
     run.runUntil(at);
     needs.look(run);
     if (at >= troubleAt) {
@@ -417,12 +420,12 @@ export function checkNarration(
       }
       // Check soon after the command, to catch short-lived states.
       run.runFor(millis(10));
-      troubleAt = after(at, millis(nextChance(rng, 0.5) ? 80 : 1_500));
+      troubleAt = addTime(at, millis(nextChance(rng, 0.5) ? 80 : 1_500));
     }
     // The patterns match only single-digit replica names.
     if (run.state.members.length > 9) break;
     const frame = captureRunFrame(run, at < (scriptEnd ?? ZERO) ? scriptEnd : undefined);
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
     const state = store.getState();
     story = selectStory(state);
     sentences.add(story.sentence).add(story.reason);
@@ -434,7 +437,7 @@ export function checkNarration(
       saved.push({ at: savedAt, version, latency, client: partsOfRequest(requestId).client });
     }
     const truth = new ClusterOracle(run, { holders, needs, told, saved, events });
-    const steps = [story.more, story.step, story.otherStep].flatMap((step) =>
+    const steps = [story.secondaryButton, story.step, story.alternativeButton].flatMap((step) =>
       step === undefined ? [] : [findButtonProblem(step, truth, state)],
     );
     const said = [

@@ -1,13 +1,13 @@
 /** Moves a headless page through its run, and reads its story. */
 import { expect, vi } from "vitest";
-import { after, type Micros } from "../../src/base/units.ts";
+import { addTime, type Micros } from "../../src/base/units.ts";
 import { type Story, selectStory } from "../../src/view/narration/selectStory.ts";
 import type { HeadlessPage } from "./headlessPage.ts";
 
 async function untilShown({ store }: HeadlessPage, at: Micros): Promise<void> {
   await vi.waitFor(() => {
-    const { virtualNow, playing } = store.getState();
-    expect({ virtualNow, playing }).toEqual({ virtualNow: at, playing: false });
+    const { virtualNow, isPlaying } = store.getState();
+    expect({ virtualNow, isPlaying }).toEqual({ virtualNow: at, isPlaying: false });
   });
 }
 
@@ -19,12 +19,12 @@ export async function seekAndWait(page: HeadlessPage, at: Micros): Promise<void>
 
 /** Advances the run and waits for the store to update. */
 export async function advanceBy(page: HeadlessPage, span: Micros): Promise<void> {
-  const at = after((await page.session.ask("hashNow")).at, span);
+  const at = addTime((await page.session.query("hashNow")).at, span);
   await page.session.runTo(at);
   await untilShown(page, at);
 }
 
 /** The story as it reads during playback. */
 export function currentStory({ store }: HeadlessPage): Story {
-  return selectStory({ ...store.getState(), playing: true });
+  return selectStory({ ...store.getState(), isPlaying: true });
 }

@@ -1,5 +1,5 @@
 /** Builds leaderless runs in which the user changes one product's price. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type ClientId, clientId, replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -9,7 +9,7 @@ import { NO_RATES } from "./divergedClusters.ts";
 import { leaderlessTestConfig } from "./leaderlessRuns.ts";
 import { withMonitor } from "./withMonitor.ts";
 
-export const PRICED_PRODUCT = present(datasetByName("products").items[0], "a product");
+export const PRICED_PRODUCT = assertDefined(datasetByName("products").items[0], "a product");
 
 /** Five replicas with W = R = 2, and no traffic. */
 export function createQuietShop(leaderless: Partial<LeaderlessConfig> = {}): InlineRun {
@@ -19,7 +19,7 @@ export function createQuietShop(leaderless: Partial<LeaderlessConfig> = {}): Inl
 }
 
 export function writePrice(run: InlineRun, client: ClientId, euros: number): void {
-  const { embedding, payload } = present(PRICED_PRODUCT.drafts[0], "a text");
+  const { embedding, payload } = assertDefined(PRICED_PRODUCT.drafts[0], "a text");
   if (payload.kind !== "product") throw new Error("a product is expected");
   const priced = { ...payload, priceCents: euros * 100 };
   run.command({

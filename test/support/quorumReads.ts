@@ -40,7 +40,7 @@ export class QuorumReads {
       replicas: [by],
       term: needed.term,
       index: needed.logIndex,
-      what: `${nameOf(by)} answered without entry ${needed.logIndex} of term ${needed.term}, which had been acknowledged.`,
+      description: `${nameOf(by)} answered without entry ${needed.logIndex} of term ${needed.term}, which had been acknowledged.`,
     };
   }
 }

@@ -2,7 +2,7 @@
  * Draws clusters for the drill. The options come from the scenario schema and the settings from the databases' tables,
  * and their own checks decide which values are in range, so a new option or setting needs no edit here.
  */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { nextBelow, nextChance, nextFraction, type RngState, rngStream } from "../../src/base/rng.ts";
 import { seconds } from "../../src/base/units.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
@@ -42,7 +42,7 @@ const ATTEMPTS_PER_VALUE = 8;
 const ROOT: Schema = buildJsonSchema("inline");
 
 function pick<Item>(rng: RngState, items: readonly Item[]): Item {
-  return present(items[nextBelow(rng, items.length)], "a choice");
+  return assertDefined(items[nextBelow(rng, items.length)], "a choice");
 }
 
 /** Every order of magnitude is equally likely. */
@@ -84,7 +84,7 @@ function drawSetting(rng: RngState, format: ValueFormat): string | undefined {
 
 /** The options at or below `path`, including the options in nested sections. */
 export function listOptions(path: string): readonly (readonly [string, Schema])[] {
-  const schema = path.split(".").reduce((outer, key) => present(outer.properties?.[key], path), ROOT);
+  const schema = path.split(".").reduce((outer, key) => assertDefined(outer.properties?.[key], path), ROOT);
   return schema.properties
     ? Object.keys(schema.properties).flatMap((key) => listOptions(`${path}.${key}`))
     : [[path, schema]];

@@ -163,7 +163,7 @@ function observeVisibility(preset: PresetName, start: number): Observation {
   const answers: OperationEvent[] = [];
   const { observer } = new OperationRecorder({
     event: (event) => event.type === "ok" && answers.push(event),
-    restored: () => answers.splice(0),
+    onRestore: () => answers.splice(0),
   });
   simulate(preset, start, { name: "Visibility", steps, period: [0, 3] }, observer, {
     workload: { dataset: "colours", clients: clients.length },
@@ -192,7 +192,7 @@ function observeRebuild(preset: PresetName, start: number): Observation {
     steps: [[0, { do: "crash", machine: "m2", silent: false }]],
     period: [0, 100],
   };
-  const observer: Observer = { rebuilt: ({ what, at }) => times.set(what, toSeconds(at) - start) };
+  const observer: Observer = { rebuilt: ({ stage, at }) => times.set(stage, toSeconds(at) - start) };
   const writes = observeWrites(preset, start, fault, observer, { shards: { count: 1, machines: 3 } });
   const delay = times.get("begun");
   if (delay === undefined || !times.has("rebuilt")) return writes;

@@ -7,6 +7,6 @@ export function recordClusterEvents({ state }: InlineRun): readonly ClusterEvent
   const facts: ClusterEvent[] = [];
   const nothing = () => undefined;
   const fact = (event: ClusterEvent) => void facts.push(event);
-  state.observer = { fact, replica: nothing, client: nothing, sent: nothing, lost: nothing };
+  state.observer = { fact, replica: nothing, client: nothing, onSend: nothing, onMessageLost: nothing };
   return facts;
 }

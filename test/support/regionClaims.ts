@@ -1,12 +1,12 @@
 /** Checks the sentences about the loss of the regions "east" and "west". */
 
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import type { ReplicaId } from "../../src/base/ids.ts";
 import { type ClusterOracle, parseNumberWord } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
 
 function replicasIn(t: ClusterOracle, name: string | undefined): readonly ReplicaId[] {
-  return present(
+  return assertDefined(
     t.config.regions.find((region) => region.name === name),
     "a region",
   ).replicas;

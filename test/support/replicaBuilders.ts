@@ -1,5 +1,5 @@
 /** Builds single Raft replicas and messages for unit tests, and extracts their effects for assertions. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, logIndex, type ReplicaId, replicaId, term } from "../../src/base/ids.ts";
 import { rngStream, Stream } from "../../src/base/rng.ts";
 import { type Micros, ZERO } from "../../src/base/units.ts";
@@ -221,7 +221,7 @@ export function deliverUntilQuiet(
   const queue = sentMessages(first).map((sent) => ({ from: from.id, ...sent }));
   for (let delivered = 0; queue.length > 0; delivered += 1) {
     if (delivered > limit) throw new Error("the replicas talk for ever");
-    const next = present(queue.shift(), "a message");
+    const next = assertDefined(queue.shift(), "a message");
     const target = replicas.find(({ id }) => id === next.to);
     if (target === undefined) continue;
     const { effects } = step(target, received(next.from, next.message), at);

@@ -24,12 +24,12 @@ export async function sessionToRunContent(session: HostedSession): Promise<RunCo
   const { virtualNow, counters, runHash } = await session.pull();
   return {
     inputs,
-    place: { at: virtualNow, events: counters.eventsProcessed, hash: runHash },
+    moment: { at: virtualNow, events: counters.eventsProcessed, hash: runHash },
     speed: 1,
-    playing: false,
+    isPlaying: false,
     lesson: undefined,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
   };
@@ -43,11 +43,11 @@ export function roundTripDocument(content: RunContent): RunContent {
 }
 
 /** Opens `content` in a new session and returns the run hash at its saved position. */
-export async function hashAfterReopening({ inputs, place }: RunContent): Promise<string> {
-  const session = await openPausedSession(inputs, place.at);
+export async function hashAfterReopening({ inputs, moment }: RunContent): Promise<string> {
+  const session = await openPausedSession(inputs, moment.at);
   const { counters } = await session.pull();
-  if (place.events !== undefined && place.events > counters.eventsProcessed)
-    await session.seek({ totalEvents: totalEvents(place.events) });
+  if (moment.events !== undefined && moment.events > counters.eventsProcessed)
+    await session.seek({ totalEvents: totalEvents(moment.events) });
   const { runHash } = await session.pull();
   session.close();
   return runHash;

@@ -1,5 +1,5 @@
 /** Wraps an `InlineRun` so that the Raft safety checkers run after every event. */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { slotOf } from "../../src/base/ids.ts";
 import type { ReplicaChange } from "../../src/model/checkers/changeTracker.ts";
 import type { Checker, Violation } from "../../src/model/checkers/checker.ts";
@@ -27,7 +27,7 @@ export function observeTestReplica(run: InlineRun, replica: ReplicaState): Obser
   return {
     at: run.state.now,
     replicaId: id,
-    incarnation: present(run.state.members[slotOf(id)], "a member").incarnation,
+    incarnation: assertDefined(run.state.members[slotOf(id)], "a member").incarnation,
     role,
     currentTerm,
     commitIndex,
@@ -45,7 +45,7 @@ class StoreAfterRollback implements Checker {
   undone = 0;
 
   observe(shown: Observation, change: ReplicaChange): Violation | undefined {
-    const fell = change.before !== undefined && shown.lastApplied < change.before.lastApplied;
+    const fell = change.previous !== undefined && shown.lastApplied < change.previous.lastApplied;
     if (!change.removed && !fell) return undefined;
     this.undone += 1;
     return this.#inner.observe(shown);
@@ -82,7 +82,7 @@ export class SafetyCheckedRun {
   wrongStores(): readonly string[] {
     const slow = new StoreEqualsLog();
     return replicasWithLog(this.run).flatMap((replica) => {
-      const wrong = slow.observe(observeTestReplica(this.run, replica))?.what;
+      const wrong = slow.observe(observeTestReplica(this.run, replica))?.description;
       const { digest } = createItemStore({ ...replica.log.snapshot, items: [...replica.store.items.values()] });
       const drifted = digest.low !== replica.store.digest.low || digest.high !== replica.store.digest.high;
       return [...(wrong === undefined ? [] : [wrong]), ...(drifted ? [`r${replica.id}: its digest has drifted`] : [])];
@@ -92,7 +92,7 @@ export class SafetyCheckedRun {
   #observe(run: InlineRun): void {
     for (const replica of run.replicas.values()) {
       if (!hasLog(replica)) continue;
-      const { incarnation } = present(run.state.members[slotOf(replica.id)], "a member");
+      const { incarnation } = assertDefined(run.state.members[slotOf(replica.id)], "a member");
       if (this.safety.isUnchanged(replica.id, incarnation, replica, replica.log)) continue;
       this.safety.observe(observeTestReplica(run, replica));
     }
@@ -110,9 +110,9 @@ export class SafetyCheckedRun {
 
   #noteReads(run: InlineRun): void {
     if (run.state.config.cluster.readPolicy !== "quorum") return;
-    for (const { open } of run.state.clients) {
-      const newest = open[open.length - 1];
-      if (newest === undefined || newest.ask.kind !== "read" || this.#asked.has(newest.requestId)) continue;
+    for (const { openOperations } of run.state.clients) {
+      const newest = openOperations[openOperations.length - 1];
+      if (newest === undefined || newest.request.kind !== "read" || this.#asked.has(newest.requestId)) continue;
       this.#asked.add(newest.requestId);
       this.quorumReads.asked(newest.requestId);
     }

@@ -128,7 +128,7 @@ function configOf(hunt: RuleFuzzPlan, rules: Partial<Rules>, seed: number): RunC
 }
 
 /** Collecting data for the view would cost a fifth of the running time. */
-const CHECKERS_ONLY: MonitorOptions = { verdicts: true, customers: false, view: false };
+const CHECKERS_ONLY: MonitorOptions = { verdicts: true, answerQuality: false, view: false };
 
 function countOf(verdicts: readonly Verdict[], name: VerdictName): number {
   return verdicts.find((verdict) => verdict.name === name)?.count ?? 0;
@@ -144,8 +144,13 @@ export function fuzzOneSeed(
   const run = withMonitor(new InlineRun(configOf(hunt, rules, seed), tinyDataset), CHECKERS_ONLY);
   if (typeof hunt.bias === "function") hunt.bias(run);
   else
-    injectWeightedFaults(run, hunt.bias, hunt.until, () => countOf(monitorOf(run.state).judged(run.state), target) > 0);
-  return monitorOf(run.state).judged(run.state);
+    injectWeightedFaults(
+      run,
+      hunt.bias,
+      hunt.until,
+      () => countOf(monitorOf(run.state).listVerdicts(run.state), target) > 0,
+    );
+  return monitorOf(run.state).listVerdicts(run.state);
 }
 
 export interface RuleFuzzResult {

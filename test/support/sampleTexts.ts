@@ -24,7 +24,7 @@ export const standInModel: TextEmbedder = {
   embed: async (text) => {
     const vector = new Float32Array(EMBEDDERS.minilm.dimension);
     vector.set((await lexicalEmbedder.embed(text)).vector);
-    return { vector, isCut: text.length > 1_000 };
+    return { vector, isTruncated: text.length > 1_000 };
   },
 };
 

@@ -3,7 +3,7 @@
  */
 import { CONTROLLER, replicaId, replicaIds, slotOf } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { after, millis, seconds, ZERO } from "../../src/base/units.ts";
+import { addTime, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { committedMembers } from "../../src/model/cluster/membership.ts";
 import { liveLeader } from "../../src/model/cluster/world.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
@@ -111,8 +111,8 @@ export function runSelfHealingFuzz(
   const rng = rngStream(seed, Stream.faults, 32);
   for (let step = 0; step < steps; step += 1) {
     // Aim half of the commands at a rebuild in progress, if there is one.
-    const [end, isEager] = [after(run.at, millis(pick(rng, [30, 300, 800, 1_500]))), nextChance(rng, 0.5)];
-    do run.runUntil(after(run.at, millis(30)));
+    const [end, isEager] = [addTime(run.at, millis(pick(rng, [30, 300, 800, 1_500]))), nextChance(rng, 0.5)];
+    do run.runUntil(addTime(run.at, millis(30)));
     while (run.at < end && !(isEager && run.sharded.state.healing.rebuilds.length > 0));
     look?.(run);
     const command = anyFault(rng, run, wipes);
@@ -129,10 +129,10 @@ export function healAndFindViolations(run: ShardedRun): readonly string[] {
   run.command({ kind: "heal" });
   if (clusters[0]?.controller?.status === "down") run.command({ kind: "restartController" });
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: id });
-  run.runUntil(after(run.at, seconds(3)));
+  run.runUntil(addTime(run.at, seconds(3)));
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
   const isBusy = () => state.moves.length + state.healing.rebuilds.length > 0 || state.restarts !== undefined;
-  for (let wait = 0; wait < 20 && (wait < 1 || isBusy()); wait += 1) run.runUntil(after(run.at, seconds(1)));
+  for (let wait = 0; wait < 20 && (wait < 1 || isBusy()); wait += 1) run.runUntil(addTime(run.at, seconds(1)));
   assertValidPlacement(run);
   return clusters.flatMap((cluster, shard) => {
     const monitor = monitorOf(cluster);
@@ -140,7 +140,7 @@ export function healAndFindViolations(run: ShardedRun): readonly string[] {
     const placed = replicaIds(cluster.members.length).filter((id) => state.table[shard]?.[slotOf(id)] !== undefined);
     const running = cluster.members.filter(({ alive }) => alive);
     const broken = monitor
-      .judged(cluster, computeLosses(cluster, monitor))
+      .listVerdicts(cluster, computeLosses(cluster, monitor))
       .filter(({ brokenPromise }) => brokenPromise);
     const checks: readonly (readonly [boolean, string])[] = [
       [!isBusy(), "copies are still on their way"],

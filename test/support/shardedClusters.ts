@@ -2,7 +2,7 @@
 
 import { replicaId } from "../../src/base/ids.ts";
 import type { Micros } from "../../src/base/units.ts";
-import { after, seconds } from "../../src/base/units.ts";
+import { addTime, seconds } from "../../src/base/units.ts";
 import { attachMonitor, PAGE_MONITORING } from "../../src/model/observers/monitor.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import type { ClusterConfig, RunConfig, WorkloadConfig } from "../../src/model/protocol/config/config.ts";
@@ -57,16 +57,16 @@ export function captureShardedFrame(run: ShardedRun, shown = 0): Frame {
   if (cluster === undefined) throw new Error("There is no such shard.");
   const picture = captureRunFrame(cluster);
   const parts = buildShardedFrame(run.sharded, shown, picture.playbackRate);
-  return { ...picture, ...parts, travelled: { ...picture.travelled, end: parts.virtualNow } };
+  return { ...picture, ...parts, extent: { ...picture.extent, end: parts.virtualNow } };
 }
 
 /** The clients, in the form that the view state uses. */
 export function listClientSummaries(run: ShardedRun): readonly ClientSummary[] {
-  return captureShardedFrame(run).clients.map(({ clientId, home }) => ({
+  return captureShardedFrame(run).clients.map(({ clientId, homeReplica }) => ({
     clientId,
-    home,
+    homeReplica,
     strandedAt: undefined,
-    missed: undefined,
+    missedWrite: undefined,
   }));
 }
 
@@ -102,5 +102,5 @@ export function startShardsWithController(
 /** Gives the commands, and then runs for `duration` seconds. */
 export function runAfter(run: ShardedRun, duration: number, ...commands: readonly Command[]): void {
   for (const command of commands) run.command(command);
-  run.runUntil(after(run.at, seconds(duration)));
+  run.runUntil(addTime(run.at, seconds(duration)));
 }

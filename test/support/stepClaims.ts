@@ -1,5 +1,5 @@
 // Checks each sentence of a step's caption against a separate replay, which shares no code with the step tracer.
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, CONTROLLER, isReplica, nameOf, slotOf } from "../../src/base/ids.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { hasLog } from "../../src/model/cluster/replicaRuntime.ts";
@@ -12,7 +12,7 @@ import { summarizeMessage } from "../../src/model/protocol/network/messageSummar
 import { shapeOf } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import type { ClusterStep } from "../../src/model/protocol/steps/steps.ts";
-import { nameAsListed, nameAsMachines } from "../../src/view/names/shownNames.ts";
+import { nameAsMachines, withListedNames } from "../../src/view/names/shownNames.ts";
 import { describeEvent, type NarrationContext } from "../../src/view/narration/events/eventText.ts";
 
 function readReplica(run: Run, { shard, actor }: ClusterStep) {
@@ -97,7 +97,7 @@ export function createStepOracle(inputs: RunInputs) {
   /** Returns a function that lists the sentences of a caption that are false or unknown. */
   return (step: ClusterStep, names: readonly (string | undefined)[], context: NarrationContext) => {
     const { shard, at } = step;
-    const [recorder, { state }] = [present(recorders[shard], "a recorder"), getShard(run, shard)];
+    const [recorder, { state }] = [assertDefined(recorders[shard], "a recorder"), getShard(run, shard)];
     recorder.begin();
     if (run.at < at) moveTo(at);
     if (!step.isFault) moveTo({ shard, event: step.event - 1 });
@@ -108,7 +108,7 @@ export function createStepOracle(inputs: RunInputs) {
     history[shard]?.push(...events.flatMap((one) => one.facts));
     const event = step.isFault
       ? undefined
-      : present(
+      : assertDefined(
           events.find(({ id }) => id === step.event),
           "the event",
         );
@@ -140,9 +140,11 @@ export function createStepOracle(inputs: RunInputs) {
     const isDown = (to: Address) =>
       isReplica(to) ? !state.members[slotOf(to)]?.alive : to === CONTROLLER && state.controller?.status === "down";
     const isCut = (to: Address) =>
-      [...state.network.links.values()].some((link) => link.from === event?.who && link.to === to && link.cut);
+      [...state.network.links.values()].some(
+        (link) => link.from === event?.actor && link.to === to && link.isDisconnected,
+      );
     const receivers = sent.map(({ to }) => to);
-    const [who, sender] = [name(event?.who), name(received?.from)];
+    const [who, sender] = [name(event?.actor), name(received?.from)];
     const sends = (what?: string, whom?: string) =>
       isList(
         whom,
@@ -180,7 +182,7 @@ export function createStepOracle(inputs: RunInputs) {
       [`${who} is still trying to complete an earlier request`, timer === "client"],
       ["What it has to send waits for its processor or disk", after?.deferred],
       ["Too few replicas confirmed the write in time", answers("undecided")],
-      [`${who} stores a new version of ${event?.peerEffects?.changed.length} items?`, true],
+      [`${who} stores a new version of ${event?.leaderlessEffects?.changed.length} items?`, true],
     ];
     if (before !== undefined && after !== undefined) {
       const { content } = received ?? {};
@@ -217,7 +219,7 @@ export function createStepOracle(inputs: RunInputs) {
           before.role === "preCandidate" && after.role === "candidate",
         ],
         [`${who} did not win term ${term - 1}`, before.role === "candidate"],
-        [`It starts term ${term} and votes for itself`, term > before.currentTerm && after.votedFor === event?.who],
+        [`It starts term ${term} and votes for itself`, term > before.currentTerm && after.votedFor === event?.actor],
         [`It starts term ${term + 1} only if a majority would vote for it`, after.role === "preCandidate"],
         [`${who} wins term ${term}, and becomes the leader`, before.role !== "leader" && after.role === "leader"],
         ["It has the votes of (.+)", (list?: string) => received && isList(list, [...before.votes, received.from])],
@@ -251,7 +253,7 @@ export function createStepOracle(inputs: RunInputs) {
         [
           "It counts (?:a copy|copies) on (.+)",
           (list?: string) =>
-            event?.who && (isList(list, [...holders, event.who]) || (after.deferred > 0 && isList(list, holders))),
+            event?.actor && (isList(list, [...holders, event.actor]) || (after.deferred > 0 && isList(list, holders))),
         ],
         [`The entry is ${counted > after.commitIndex ? "not committed yet" : "already committed"}`, true],
         [
@@ -287,7 +289,7 @@ export function createStepOracle(inputs: RunInputs) {
             isRefused && content.term < term,
           ],
           [
-            `${who} refuses ${sender}, because it voted for ${before.votedFor === event?.who ? "itself" : name(before.votedFor)} in term ${before.currentTerm}`,
+            `${who} refuses ${sender}, because it voted for ${before.votedFor === event?.actor ? "itself" : name(before.votedFor)} in term ${before.currentTerm}`,
             isRefused,
           ],
           [`${who} refuses ${sender}, because it is the leader`, isRefused && after.role === "leader"],
@@ -349,7 +351,7 @@ export function createStepOracle(inputs: RunInputs) {
     const reported =
       context.isSharded && step.isFault
         ? []
-        : nameAsListed(names, () => facts.map((fact) => describeEvent(fact, context).toLowerCase()));
+        : withListedNames(names, () => facts.map((fact) => describeEvent(fact, context).toLowerCase()));
     // An overview describes the commands as they were given to the machines.
     for (const { command } of inputs.commands.filter((one) => context.isSharded && step.isFault && one.at === at)) {
       const event = { at, sequence: 0, source: "world", fact: { kind: "commandDone", command } } as ClusterEvent;

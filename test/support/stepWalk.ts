@@ -1,6 +1,6 @@
 // Steps through a whole cluster in a real session, as the page does.
 import { onTestFinished } from "vitest";
-import { after, millis, seconds } from "../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
@@ -34,18 +34,18 @@ export async function startStepWalk(scenario: object, view: number | "overview" 
     },
     async look() {
       walk.frame = await session.pull();
-      apply({ ...walk.frame, frame: walk.frame, cut: undefined });
+      apply({ ...walk.frame, frame: walk.frame, branchPoint: undefined });
     },
     async give(...commands: readonly UserCommand[]) {
       for (const command of commands) await session.command(command);
       await walk.look();
     },
     async wait(milliseconds: number) {
-      await session.runTo(after(walk.frame.virtualNow, millis(milliseconds)));
+      await session.runTo(addTime(walk.frame.virtualNow, millis(milliseconds)));
       await walk.look();
     },
-    async step(direction: StepDirection = "next", flight?: number) {
-      const result = await session.seekStep(direction, { shard, flight });
+    async step(direction: StepDirection = "next", messageId?: number) {
+      const result = await session.seekStep(direction, { shard, messageId });
       await walk.look();
       return result === "found";
     },
@@ -59,7 +59,7 @@ export async function startStepWalk(scenario: object, view: number | "overview" 
       throw new Error(`No step matches ${last}:\n${captions.join("\n")}`);
     },
   };
-  apply({ ...walk.frame, frame: walk.frame, cut: undefined });
+  apply({ ...walk.frame, frame: walk.frame, branchPoint: undefined });
   if (walk.frame.sharded !== undefined && shard !== undefined) {
     await session.showShard(shard);
     store.getState().showShard(shard);

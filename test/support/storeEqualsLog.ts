@@ -49,7 +49,7 @@ export class StoreEqualsLog implements Checker {
       replicas: [replicaId],
       term: currentTerm,
       index: lastApplied,
-      what: `${nameOf(replicaId)} holds “${id}” otherwise than its log says after entry ${lastApplied}.`,
+      description: `${nameOf(replicaId)} holds “${id}” otherwise than its log says after entry ${lastApplied}.`,
     };
   }
 }

@@ -1,6 +1,6 @@
 /** Runs many seeds under random faults, checking safety and convergence. A failure prints the seed and its commands. */
 import { nameOf } from "../../src/base/ids.ts";
-import { after, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
 import type { CheckedVerdict } from "../../src/model/checkers/checker.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
@@ -115,7 +115,7 @@ function differingLogs({ run }: SafetyCheckedRun): readonly string[] {
 function converge(watched: SafetyCheckedRun, within: Micros): Micros | undefined {
   const { run } = watched;
   const from = run.state.now;
-  const end = after(from, within);
+  const end = addTime(from, within);
   while (run.state.now < end) {
     run.runFor(millis(200));
     if (haveConverged(watched)) return millis((run.state.now - from) / 1_000);
@@ -131,12 +131,12 @@ function findProblems(
   const problems: string[] = [];
   for (const [name, violation] of watched.safety.violations) {
     if (name === "StoreEqualsLog" || options.promised.includes(name))
-      problems.push(`${name} at ${toSeconds(violation.at)} s: ${violation.what}`);
+      problems.push(`${name} at ${toSeconds(violation.at)} s: ${violation.description}`);
   }
   const lost = monitorOf(watched.run.state).lostWrites;
   if (options.keepsWrites && lost > 0) problems.push(`${lost} acknowledged writes lost`);
   if (options.promised.includes("QuorumReads") && watched.missedRead !== undefined) {
-    problems.push(watched.missedRead.what);
+    problems.push(watched.missedRead.description);
   }
   if (convergedAfter === undefined) problems.push("the replicas do not agree after recovery");
   else problems.push(...differingLogs(watched));

@@ -2,9 +2,9 @@
  * A cluster for scripted Raft tests, with fault helpers and a readable trace. Each replica has its own client, and the
  * safety checkers see every event.
  */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientId, nameOf, type ReplicaId } from "../../src/base/ids.ts";
-import { after, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { countWriteOutcomes } from "../../src/model/observers/requests/requestFigures.ts";
 import { receiptFrame } from "../../src/model/observers/writes/writeReceipts.ts";
@@ -145,7 +145,7 @@ export class TestCluster {
 
   /** Runs until `holds` is true, checking every virtual millisecond. Throws on timeout. */
   runUntil(holds: (cluster: TestCluster) => boolean, { within }: { readonly within: Micros }): void {
-    const end = after(this.now, within);
+    const end = addTime(this.now, within);
     while (!holds(this)) {
       if (this.now >= end) throw new Error(`it does not hold within ${toSeconds(within)} s:\n${this.trace()}`);
       this.runFor(millis(1));
@@ -157,7 +157,7 @@ export class TestCluster {
     const { state } = this.watched.run;
     const { receipts, truth } = monitorOf(state);
     const found = receipts.findLast(({ write }) => write.operation.id === name);
-    return receiptFrame(state, truth.lineage, present(found, `a receipt for ${name}`));
+    return receiptFrame(state, truth.lineage, assertDefined(found, `a receipt for ${name}`));
   }
 
   /** The payloads of client events of one kind. */
@@ -196,7 +196,9 @@ export class TestCluster {
    * their logs.
    */
   invariantsBroken(): readonly string[] {
-    const broken = RAFT_SAFETY_PROPERTIES.flatMap((name) => this.watched.safety.violations.get(name)?.what ?? []);
+    const broken = RAFT_SAFETY_PROPERTIES.flatMap(
+      (name) => this.watched.safety.violations.get(name)?.description ?? [],
+    );
     const lost = this.lostWrites;
     return [...broken, ...(lost === 0 ? [] : [`${lost} acknowledged writes lost`]), ...this.watched.wrongStores()];
   }

@@ -2,10 +2,10 @@
  * Injects seeded random faults, weighted to make one kind of violation likely. Targets may depend on the run's state,
  * such as who leads, but are never hard-coded.
  */
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, nextBetween, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
-import { after, type Micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
 import type { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 
@@ -94,7 +94,7 @@ function deafen({ run }: Plan, to: ReplicaId | undefined): readonly Command[] {
 function crash(plan: Plan, replicaId: ReplicaId | undefined, back: boolean): readonly Command[] {
   if (replicaId === undefined) return [];
   const [least, most] = plan.bias.down ?? [1, 60];
-  if (back) plan.due.push({ at: after(plan.run.state.now, millis(nextBetween(plan.rng, least, most))), replicaId });
+  if (back) plan.due.push({ at: addTime(plan.run.state.now, millis(nextBetween(plan.rng, least, most))), replicaId });
   return [{ kind: "crash", replicaId }];
 }
 
@@ -106,13 +106,13 @@ function highestLeaderTerm({ run }: Plan): number {
 }
 
 function runForRandomMs(plan: Plan, least: number, most: number): void {
-  runTo(plan, after(plan.run.state.now, millis(nextBetween(plan.rng, least, most))));
+  runTo(plan, addTime(plan.run.state.now, millis(nextBetween(plan.rng, least, most))));
 }
 
 /** Waits for a leader in a term after `before`, lets it lead briefly, then crashes it and drops its messages. */
 function crashNextLeader(plan: Plan, before: number, least: number, most: number): ReplicaId | undefined {
   const { run } = plan;
-  const end = after(run.state.now, seconds(3));
+  const end = addTime(run.state.now, seconds(3));
   while (run.state.now < end && highestLeaderTerm(plan) <= before) runForRandomMs(plan, 1, 4);
   if (highestLeaderTerm(plan) <= before) return undefined;
   runForRandomMs(plan, least, most);
@@ -188,7 +188,9 @@ function commandsOf(plan: Plan, trouble: FaultKind): readonly Command[] {
       succession(plan);
       return [];
     case "isolate":
-      return [{ kind: "isolate", replicaId: present(pick(rng, replicaIds(run.state.members.length)), "a replica") }];
+      return [
+        { kind: "isolate", replicaId: assertDefined(pick(rng, replicaIds(run.state.members.length)), "a replica") },
+      ];
     case "heal":
       return [{ kind: "heal" }];
     case "cut": {
@@ -242,7 +244,7 @@ function runTo({ run, due }: Plan, at: Micros): void {
 export function injectWeightedFaults(run: InlineRun, bias: FaultWeights, until: Micros, enough: () => boolean): void {
   const plan: Plan = { run, bias, rng: rngStream(run.state.config.seed, Stream.faults, 7), due: [] };
   while (run.state.now < until && !enough()) {
-    runTo(plan, after(run.state.now, millis(nextBetween(plan.rng, bias.gap[0], bias.gap[1]))));
+    runTo(plan, addTime(run.state.now, millis(nextBetween(plan.rng, bias.gap[0], bias.gap[1]))));
     for (const command of commandsOf(plan, pickFaultKind(plan))) run.command(command);
   }
 }

@@ -1,7 +1,7 @@
 // The views that know nothing about backups must still tell the truth across a restore.
 
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { createOrderCommand } from "../../src/data/classroom/phoneOrders.ts";
@@ -12,7 +12,7 @@ import { linkFragment, readLink } from "../../src/data/link/link.ts";
 import { createPausedRunContent } from "../../src/data/link/runContent.ts";
 import { roundTripsExactly } from "../../src/data/link/runDocument.ts";
 import { RunComparer } from "../../src/model/history/compareRuns.ts";
-import { inEveryMode } from "../../src/model/protocol/comparison.ts";
+import { settingsForEveryMode } from "../../src/model/protocol/comparison.ts";
 import { REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { handlePhoneRequest } from "../../src/phone/run/workerProtocol.ts";
@@ -62,25 +62,25 @@ it("shows the restore in the story, the toolbar and the timeline, and not before
   const { session, store } = await createHeadlessPage();
   await session.open(compileRestore({}, CRASH), END);
   await expect.poll(() => store.getState().virtualNow).toBe(END);
-  const { discarded } = await session.ask("backups", "Tents");
+  const { discarded } = await session.query("backups", "Tents");
   expect(selectStory(store.getState())).toMatchObject({
     sentence: "The cluster was restored from a backup.",
     reason: expect.stringContaining(`${discarded} acknowledged writes`),
   });
-  expect(summarizeGuarantees(store.getState()).short).toBe(`${discarded} discarded`);
+  expect(summarizeGuarantees(store.getState()).shortText).toBe(`${discarded} discarded`);
   expect(store.getState().lanes.marks.map(({ kind }) => kind)).toEqual(
     expect.arrayContaining(["backup", "bulkDelete", "restore"]),
   );
   await session.seek(millis(3_400));
   await expect.poll(() => selectStory(store.getState()).sentence).toContain("bulk delete");
-  expect(summarizeGuarantees(store.getState()).short).toBe("Nothing lost");
+  expect(summarizeGuarantees(store.getState()).shortText).toBe("Nothing lost");
 });
 
 it("calls an order discarded on its phone, its receipt and the projector", async () => {
   const { session, store } = await createHeadlessPage();
   const inputs = compileRestore();
   await session.open({ ...inputs, commands: inputs.commands.slice(0, 1) }, seconds(3));
-  await session.command(present(createOrderCommand(inputs.config, 1, 0), "an order"));
+  await session.command(assertDefined(createOrderCommand(inputs.config, 1, 0), "an order"));
   const [follower, [search]] = [new RunFollower(), PHONE_SEARCHES];
   const follow = async () =>
     handlePhoneRequest(follower, {
@@ -95,11 +95,11 @@ it("calls an order discarded on its phone, its receipt and the projector", async
   for (const at of [RESTORED_AT, END]) {
     await session.runTo(at);
     expect(await follow()).toMatchObject({
-      checked: { check: "same" },
+      hashCheck: { check: "same" },
       screen: { order: { title: "A restore discarded your order.", note: "no replica has it", isLost: false } },
     });
   }
-  const orders = countOrderOutcomes(await session.ask("progress"));
+  const orders = countOrderOutcomes(await session.query("progress"));
   expect(summarizeCustomers({ search, product: "", shops: [], orders }, false).sentence).toBe(
     "A restore discarded 1 of 1 order.",
   );
@@ -113,7 +113,7 @@ it("calls an order discarded on its phone, its receipt and the projector", async
 
 it("starts every lifeline again as a follower, even after a crash", async () => {
   const session = await openPausedSession(compileRestore({}, CRASH), END);
-  const intervals = buildLifelineIntervals(await session.ask("chronicle", SPAN));
+  const intervals = buildLifelineIntervals(await session.query("chronicle", SPAN));
   expect(
     intervals
       .filter(({ from, to }) => from <= RESTORED_AT && to > RESTORED_AT)
@@ -127,22 +127,22 @@ it.each([
   ["becameLeader", { only: "r1" }, "r1 was restored"],
 ])("explains %s by the restore %o", async (kind, options, cause) => {
   const session = await openPausedSession(compileRestore(options), END);
-  const { events, messages } = await session.ask("chronicle", SPAN);
+  const { events, messages } = await session.query("chronicle", SPAN);
   expect(messages.filter(({ lost }) => lost?.reason === "cut")).toEqual([]);
-  const { at, sequence } = present(
+  const { at, sequence } = assertDefined(
     events.flatMap(({ facts }) => facts).find(({ fact }) => fact.kind === kind),
     kind,
   );
-  const explanation = present(await session.ask("why", { kind: "fact", at, sequence }), "an explanation");
+  const explanation = assertDefined(await session.query("why", { kind: "fact", at, sequence }), "an explanation");
   expect(formatExplanation(explanation, { leaderships: [] })).toContain(cause);
 });
 
 it("marks no item on the map as missing, stale or lost after a restore", async () => {
   const session = await openPausedSession(compileRestore(), seconds(4));
-  const { known } = await session.ask("holdings", { epoch: 0, revision: 0 });
+  const { cursor } = await session.query("holdings", { epoch: 0, revision: 0 });
   await session.runTo(millis(5_050));
-  const { replicas } = await session.ask("holdings", known);
-  const states = replicas.flatMap(({ standings }) => [...standings].map((state) => REPLICA_ITEM_STATES[state]));
+  const { replicas } = await session.query("holdings", cursor);
+  const states = replicas.flatMap(({ itemStates }) => [...itemStates].map((state) => REPLICA_ITEM_STATES[state]));
   expect(new Set(states)).toEqual(new Set(["held", "absent"]));
 });
 
@@ -154,7 +154,7 @@ it.each([
   const content = await sessionToRunContent(await openPausedSession(inputs, END));
   expect(roundTripsExactly(createPausedRunContent(inputs, END))).toBe(true);
   expect(readLink(linkFragment(content))).toMatchObject({ ok: true });
-  expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.place.hash);
+  expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.moment.hash);
 });
 
 it("shows the same tents in the shop as at the time of the backup", async () => {
@@ -164,7 +164,7 @@ it("shows the same tents in the shop as at the time of the backup", async () => 
   if (!query.ok) throw new Error(query.message);
   const listProductsAt = async (atMs: number) => {
     await session.runTo(millis(atMs));
-    return getClientResults(await session.pull(), await session.ask("search", query.vector, 5), clientId(1)).answer
+    return getClientResults(await session.pull(), await session.query("search", query.vector, 5), clientId(1)).answer
       ?.products;
   };
   const backedUp = await listProductsAt(2_001);
@@ -174,7 +174,7 @@ it("shows the same tents in the shop as at the time of the backup", async () => 
 
 it("compares the modes without counting discarded writes as lost", () => {
   const inputs = compileRestore();
-  const columns = inEveryMode(inputs.config.cluster);
+  const columns = settingsForEveryMode(inputs.config.cluster);
   const comparer = new RunComparer(
     { kind: "settings", columns, inputs, since: "here", from: seconds(1), to: END },
     datasetByName,

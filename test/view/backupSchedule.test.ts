@@ -1,6 +1,6 @@
 // Backups continue for as long as a run lasts, and the page says when they do not.
 import { expect, it } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { type BackupOverview, MAX_REPLAY_POINTS } from "../../src/model/protocol/backups/backups.ts";
 import {
@@ -20,7 +20,7 @@ async function openAt(second: number, actions: readonly object[], workload: obje
 }
 
 async function askAt(...options: Parameters<typeof openAt>): Promise<BackupOverview> {
-  return (await openAt(...options)).ask("backups", "Tents");
+  return (await openAt(...options)).query("backups", "Tents");
 }
 
 it.each([
@@ -72,7 +72,7 @@ it("counts all items of a data set without products", async () => {
 it("marks a write that cannot be retried after a restore", async () => {
   const write = { at: "1999ms", do: "write", id: "p-001", draft: 1 };
   const session = await openAt(3, [PERIODIC, write, { at: "2s", do: "restoreBackup" }]);
-  const receipt = present((await session.pull()).receipts[0], "a receipt");
+  const receipt = assertDefined((await session.pull()).receipts[0], "a receipt");
   expect(receipt).toMatchObject({ outcome: "unknown", predatesRestore: true });
-  expect(await session.command({ kind: "retry", requestId: receipt.requestId })).toMatchObject({ taken: false });
+  expect(await session.command({ kind: "retry", requestId: receipt.requestId })).toMatchObject({ isAccepted: false });
 });

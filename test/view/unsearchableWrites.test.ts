@@ -1,6 +1,6 @@
 // The page tells a write that awaits a refresh apart from one that replication has not delivered.
 import { expect, it, vi } from "vitest";
-import { present } from "../../src/base/assert.ts";
+import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
@@ -54,18 +54,18 @@ it.each([
   const session = await openPausedSession(inputs, seconds(8));
   await session.seek(millis(at));
   const [query] = inputs.commands.flatMap(({ command }) => (command.kind === "search" ? [command.values] : []));
-  const comparison = await session.ask("search", present(query, "a query"), 5);
-  const { rows, strangers } = buildSearchTable(comparison);
-  const row = [...rows, ...strangers].find(({ item }) => item.id === SHOE.id);
+  const comparison = await session.query("search", assertDefined(query, "a query"), 5);
+  const { rows, extraRows } = buildSearchTable(comparison);
+  const row = [...rows, ...extraRows].find(({ item }) => item.id === SHOE.id);
   expect(row?.cells.map(({ mark }) => mark)).toEqual(["unsearchable", lagMark, undefined]);
 
   const { answer } = getClientResults(await session.pull(), comparison, C1);
-  expect(answer?.products.map(getProductNote)).toContainEqual({ words: note });
+  expect(answer?.products.map(getProductNote)).toContainEqual({ label: note });
   expect(buildRecommendations(comparison, replicaId(1), "", 5)).toMatchObject({ state: "wrong", missing: [] });
 
-  const { news, replicas } = await session.ask("holdings", INITIAL_HOLDINGS_CURSOR);
-  const position = present(news.positions[news.ids.indexOf(SHOE.id)], "the shoe's position");
-  expect(replicas.map(({ standings }) => REPLICA_ITEM_STATES[standings[position] ?? 0] === "unsearchable")).toEqual([
+  const { updates, replicas } = await session.query("holdings", INITIAL_HOLDINGS_CURSOR);
+  const position = assertDefined(updates.positions[updates.ids.indexOf(SHOE.id)], "the shoe's position");
+  expect(replicas.map(({ itemStates }) => REPLICA_ITEM_STATES[itemStates[position] ?? 0] === "unsearchable")).toEqual([
     true,
     false,
     false,
@@ -84,10 +84,10 @@ it("names the right cause in receipts, the story and explanations", async () => 
   expect(selectStory(state).reason).toBe("r1 had the write, but had not refreshed its search index yet.");
   const causes = [];
   for (const { at, sequence } of state.feed.filter(({ fact }) => fact.kind === "answered")) {
-    const why = await session.ask("why", { kind: "fact", at, sequence });
-    causes.push(why?.reason.because.map(({ claim }) => claim));
+    const why = await session.query("why", { kind: "fact", at, sequence });
+    causes.push(why?.reason.causes.map(({ claim }) => claim));
   }
-  expect(causes).toMatchObject([[{ how: "absent" }], [{ how: "unsearchable" }]]);
+  expect(causes).toMatchObject([[{ cause: "absent" }], [{ cause: "unsearchable" }]]);
 });
 
 it.each([
@@ -104,7 +104,7 @@ it.each([
 it("keeps the interval in a link, and drops it with a notice in leaderless mode", async () => {
   const inputs = createInputs();
   const content = await sessionToRunContent(await openPausedSession(inputs, seconds(5)));
-  expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.place.hash);
+  expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.moment.hash);
   expect(convertRunToMode("leaderless", inputs, seconds(5), []).config.cluster.refreshInterval).toBeUndefined();
   expect(describeModeConversion("leaderless", "Main", inputs)).toContain("no refresh interval");
 });

@@ -92,7 +92,7 @@ export class ClassServer {
   }
 
   /** Handles the request and returns true if it matches a classroom route. */
-  takes(path: string, request: IncomingMessage, response: ServerResponse): boolean {
+  handle(path: string, request: IncomingMessage, response: ServerResponse): boolean {
     const route = this.#routes.get(`${request.method} ${path}`);
     if (route !== undefined) void this.#answer(route, request, response);
     return route !== undefined;
@@ -157,7 +157,7 @@ export class ClassServer {
   #senderOf(request: IncomingMessage): Phone {
     const phone = this.#session.phoneOf(identifyPhone(request) ?? "");
     if (phone === undefined) throw new HttpError(401, "This phone has not joined the class session.");
-    if (!this.#session.mayHear(phone, this.#settings.now()))
+    if (!this.#session.admitMessage(phone, this.#settings.now()))
       throw new HttpError(429, "This phone is sending too many requests.");
     return phone;
   }
@@ -186,7 +186,7 @@ export class ClassServer {
 
   async #handleCheck(request: IncomingMessage): Promise<void> {
     const phone = this.#senderOf(request);
-    phone.checked = await readJsonMessage(request, phoneCheckSchema, MAX_PHONE_MESSAGE_BYTES);
+    phone.hashCheck = await readJsonMessage(request, phoneCheckSchema, MAX_PHONE_MESSAGE_BYTES);
     this.#sendRosterSoon();
   }
 
@@ -222,16 +222,16 @@ export class ClassServer {
   }
 
   #updateRun(run: FollowedRun | null): void {
-    const previousPosition = this.#session.standsAt;
+    const previousPosition = this.#session.pausedHash;
     this.#broadcast(this.#session.follow(run));
-    if (this.#session.standsAt !== previousPosition) this.#sendRosterSoon();
+    if (this.#session.pausedHash !== previousPosition) this.#sendRosterSoon();
   }
 
   #updateSession(request: Exclude<LecturerRequest, { readonly kind: "run" | "shop" }>): void {
     // Flush the last answers to the presenter before the next question replaces them in the roster.
     if (this.#rosterTimer !== undefined) this.#sendRoster();
     if (request.kind === "asks") this.#session.question = request.question;
-    else if (request.kind === "turn") this.#session.turn = request.turn;
+    else if (request.kind === "turn") this.#session.exercise = request.turn;
     else if (request.kind === "door") this.#session.isDoorOpen = request.isOpen;
     else this.#session.restore(request.roster, this.#settings.now());
     for (const [phone, streams] of request.kind === "door" ? [] : this.#phoneStreams) {

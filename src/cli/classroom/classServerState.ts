@@ -30,7 +30,7 @@ export interface Phone {
   /** Its submissions, by exercise ID. */
   readonly presses: Map<string, ExercisePress>;
   /** The result of its last run hash comparison with the presenter. */
-  checked?: PhoneCheck;
+  hashCheck?: PhoneCheck;
 }
 
 /** `early` means that the server has restarted and the presenter has not restored its state yet. */
@@ -62,7 +62,7 @@ export class ClassServerState {
   /** Null while phones are not acting as customers. */
   shop: PhoneShopState | null | undefined;
   /** The current exercise, or null between exercises. */
-  turn: OfferedExercise | null | undefined;
+  exercise: OfferedExercise | null | undefined;
   readonly #phones = new Map<string, Phone>();
 
   phoneOf(tag: string): Phone | undefined {
@@ -82,7 +82,7 @@ export class ClassServerState {
   }
 
   /** Counts a message against the phone's rate limit. Returns false if it is over the limit. */
-  mayHear(phone: Phone, now: number): boolean {
+  admitMessage(phone: Phone, now: number): boolean {
     const recent = phone.sentAt.filter((at) => now - at < 1_000);
     const isAllowed = recent.length < MAX_PHONE_MESSAGES_PER_SECOND;
     phone.sentAt = isAllowed ? [...recent, now] : recent;
@@ -102,14 +102,15 @@ export class ClassServerState {
 
   /** Records an exercise submission. Only the first counts, and resending it is harmless. */
   press(phone: Phone, { turn: id, press }: PhoneExerciseAnswer): SubmissionStatus {
-    const { turn } = this;
-    if (turn === undefined) return "early";
+    const { exercise } = this;
+    if (exercise === undefined) return "early";
     const earlierPress = phone.presses.get(id);
     if (earlierPress !== undefined)
       return earlierPress.action === press.action && earlierPress.step === press.step ? "taken" : "second";
-    if (turn?.id !== id || !turn.isOpen) return "turnClosed";
+    if (exercise?.id !== id || !exercise.isOpen) return "turnClosed";
     const { action, step } = press;
-    if (action === null ? step !== 0 : action >= turn.actions.length || step >= turn.pressSteps) return "noSuchPress";
+    if (action === null ? step !== 0 : action >= exercise.actions.length || step >= exercise.pressSteps)
+      return "noSuchPress";
     phone.presses.set(id, press);
     return "taken";
   }
@@ -122,7 +123,7 @@ export class ClassServerState {
   }
 
   /** The hash of the presenter's paused run, or undefined while it plays. */
-  get standsAt(): string | undefined {
+  get pausedHash(): string | undefined {
     return this.#run?.mark.stand?.hash;
   }
 
@@ -137,11 +138,13 @@ export class ClassServerState {
 
   /** The events that carry the phone's number, the current question and exercise, and its responses to them. */
   eventsFor(phone: Phone): readonly PhoneEvent[] {
-    const { question, turn } = this;
+    const { question, exercise } = this;
     return [
       { kind: "you", number: phone.number },
       ...(question === undefined ? [] : [{ kind: "asks", question, ballot: this.#ballotOf(phone) } as const]),
-      ...(turn === undefined ? [] : [{ kind: "turn", turn, press: this.#pressOf(phone) ?? null } as const]),
+      ...(exercise === undefined
+        ? []
+        : [{ kind: "turn", turn: exercise, press: this.#pressOf(phone) ?? null } as const]),
     ];
   }
 
@@ -155,7 +158,7 @@ export class ClassServerState {
       press: this.#pressOf(phone),
       ...this.#ballotOf(phone),
     }));
-    return { question: this.question?.id ?? null, turn: this.turn?.id, isDoorOpen: this.isDoorOpen, phones };
+    return { question: this.question?.id ?? null, turn: this.exercise?.id, isDoorOpen: this.isDoorOpen, phones };
   }
 
   /**
@@ -182,13 +185,13 @@ export class ClassServerState {
   }
 
   /** A match is valid only while the presenter stays at that hash. A failure persists until the phone reports again. */
-  #currentHashCheck({ checked }: Phone): RunCheck | null {
-    if (checked === undefined) return null;
-    return checked.check !== "same" || checked.hash === this.standsAt ? checked.check : null;
+  #currentHashCheck({ hashCheck }: Phone): RunCheck | null {
+    if (hashCheck === undefined) return null;
+    return hashCheck.check !== "same" || hashCheck.hash === this.pausedHash ? hashCheck.check : null;
   }
 
   #pressOf({ presses }: Phone): ExercisePress | undefined {
-    return this.turn ? presses.get(this.turn.id) : undefined;
+    return this.exercise ? presses.get(this.exercise.id) : undefined;
   }
 
   #ballotOf({ ballots }: Phone): Ballot {

@@ -62,12 +62,12 @@ function listPhrases(
   column: DrillColumn,
   footnotes: readonly CellWarning[],
 ): readonly Phrase[] {
-  const { main, lost, gone, brief } = describeCell(cell, column);
+  const { main, lost, dataLoss, brief } = describeCell(cell, column);
   if (!("result" in cell) || brief === undefined) return side === "Writes" ? [{ text: main }] : [];
   const searches = describeSearches(cell.result);
   const phrases =
     side === "Writes"
-      ? [brief.main, lost ?? [], gone === undefined ? [] : "stored data is gone", brief.notes].flat()
+      ? [brief.main, lost ?? [], dataLoss === undefined ? [] : "stored data is gone", brief.notes].flat()
       : [searches.note === undefined ? searches.main : `${searches.main} (${searches.note})`];
   const findings = listRealFindings(column, cell.id).filter((finding) => finding.side === side.toLowerCase());
   // "Correct" beside a recorded failure would contradict it.

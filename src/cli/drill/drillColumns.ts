@@ -1,5 +1,5 @@
 /** Builds the clusters that the command line asks for: every combination of the presets and the `--set` values. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { formatSweptValue, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { withWorkloadSection } from "../../data/scenarios/config/defaults.ts";
 import { checkSetup, scenarioOfSetup } from "../../drill/clusterSetup.ts";
@@ -21,7 +21,7 @@ function readCluster(name: string | undefined): InputCluster {
   const parsed = readScenarioFile(name);
   const clusters = parsed.ok ? clustersOfScenarios([{ file: parsed.value, warnings: parsed.warnings }]) : parsed;
   if (!clusters.ok) throw new InputError(`${name}: ${clusters.problem}`);
-  return present(clusters.value[0], "the scenario's cluster");
+  return assertDefined(clusters.value[0], "the scenario's cluster");
 }
 
 /** `origin` names the scenario and the preset for an error message. */
@@ -74,9 +74,9 @@ export function buildDrillClusters({
     const setups = combinations.map((settings) => applySettings(start.setup, settings, origin));
     return nameCombinations(setups, combinations).map((name, index) => ({
       name: hasOwnTitle ? base.name : name,
-      setup: present(setups[index], "a setup"),
+      setup: assertDefined(setups[index], "a setup"),
       start: start.setup,
-      flags: present(combinations[index], "a combination"),
+      flags: assertDefined(combinations[index], "a combination"),
       warnings: [...base.warnings, ...start.warnings],
     }));
   });

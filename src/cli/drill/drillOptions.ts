@@ -42,45 +42,48 @@ export interface DrillRequest extends SearchChoices, DrillLimits {
 }
 
 export const DRILL_OPTIONS = {
-  preset: { value: "A,B", about: "the databases to test, such as opensearch,patroni", repeats: true },
+  preset: { value: "A,B", description: "the databases to test, such as opensearch,patroni", isRepeatable: true },
   set: {
     value: "OPTION=A,B",
-    about:
+    description:
       "a database setting or scenario option, and the values to try, such as ttl=30,40 or cluster.replicas=3; can be repeated",
-    repeats: true,
+    isRepeatable: true,
   },
   seeds: {
     value: "N",
-    about: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
+    description: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
     default: `${DEFAULT_DRILL_SEEDS}, or 1 above ${MAX_SHARDS_FOR_DEFAULT_SEEDS} shards`,
   },
-  details: { about: "print every note, warning, assumption and cause, instead of the short summary" },
+  details: { description: "print every note, warning, assumption and cause, instead of the short summary" },
   suggest: {
-    about: "try changes for every failure that does harm, and list those that help, with their price",
+    description: "try changes for every failure that does harm, and list those that help, with their price",
   },
-  "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
-  "disk-loss": { about: "let that search wipe disks; implies --find-loss" },
-  json: { about: "print one JSON object, with a scenario for every result" },
-  markdown: { about: "print Markdown, with each cluster's settings" },
-  "max-lost": { value: "N", about: "exit with code 3 if any run loses more than N writes and initial items" },
+  "find-loss": { description: "also search for the shortest sequence of faults that loses an acknowledged write" },
+  "disk-loss": { description: "let that search wipe disks; implies --find-loss" },
+  json: { description: "print one JSON object, with a scenario for every result" },
+  markdown: { description: "print Markdown, with each cluster's settings" },
+  "max-lost": { value: "N", description: "exit with code 3 if any run loses more than N writes and initial items" },
   "max-outage": {
     value: "TIME",
-    about: "exit with code 3 if a write outage is longer than TIME, such as 30s, or lasts until the repair",
+    description: "exit with code 3 if a write outage is longer than TIME, such as 30s, or lasts until the repair",
   },
   "max-search-outage": {
     value: "TIME",
-    about: "exit with code 3 if searches fail for longer than TIME, or until the repair",
+    description: "exit with code 3 if searches fail for longer than TIME, or until the repair",
   },
-  "max-wrong-answers": { value: "TIME", about: "exit with code 3 if searches give wrong answers for longer than TIME" },
+  "max-wrong-answers": {
+    value: "TIME",
+    description: "exit with code 3 if searches give wrong answers for longer than TIME",
+  },
   "max-disagreement": {
     value: "TIME",
-    about: "exit with code 3 if the replicas' answers differ for longer than TIME after the repair",
+    description: "exit with code 3 if the replicas' answers differ for longer than TIME after the repair",
   },
   exempt: {
     value: "A,B",
-    about:
+    description:
       "failures that may exceed the limits, such as controller-down; they still appear in the table, and leader-crash includes leader-restart",
-    repeats: true,
+    isRepeatable: true,
   },
 } satisfies CliOptions;
 
@@ -88,7 +91,7 @@ const CALL = formatInvocation("drill");
 
 export const DRILL_HELP = formatHelpPage({
   usage: `${CALL} [SCENARIO] [options]`,
-  about: [
+  description: [
     "Run standard failures against a cluster, on all cores, and report the write outage, lost writes, failed searches and wrong answers that clients see.",
     `The drill then tries changes for the worst failure, and shows the best. It skips that with --json, a limit, several clusters or more than ${MAX_SHARDS_FOR_REMEDY} shards; use --suggest there.`,
     `SCENARIO is a scenario file or a built-in name. It supplies the cluster, shards, network and workload, and its actions are ignored. Without it, the drill starts from the default cluster. Every combination of the --preset and --set values is one column, up to ${MAX_CLUSTERS}.`,
@@ -103,7 +106,7 @@ export const DRILL_HELP = formatHelpPage({
     `${CALL} cluster.json --max-lost 0 --max-outage 5s`,
     `${CALL} --preset weaviate --max-wrong-answers 1min --max-disagreement 1min`,
   ].join("\n"),
-  more: [
+  footer: [
     ...layOutLabelled([
       ["Presets", [ACCEPTED_PRESETS.join(", ")]],
       ["Failures", [FAILURE_IDS.join(", ")]],

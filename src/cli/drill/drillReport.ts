@@ -1,6 +1,6 @@
 /** Converts a finished drill to its public form, so that the engine's own types can change. */
 
-import { assert, present } from "../../base/assert.ts";
+import { assert, assertDefined } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { FailureId } from "../../data/databases/failures.ts";
 import { describeCause, explainTrial } from "../../drill/causeText.ts";
@@ -57,14 +57,14 @@ function reportCase(result: CellResult): DrillCase {
 }
 
 function reportSuggestion(suggestion: Suggestion, failure: FailureId): DrillSuggestion {
-  const { change, own } = suggestion;
-  const result = present(findResult(own, failure), "the suggestion's cell");
+  const { change, ownColumn } = suggestion;
+  const result = assertDefined(findResult(ownColumn, failure), "the suggestion's cell");
   return {
     title: formatChange(change),
     set: listSetArguments(change),
     replaces: change.replaces,
     gain: describeGain(suggestion, failure),
-    price: present(describePrice(suggestion), "the price of a finished suggestion"),
+    price: assertDefined(describePrice(suggestion), "the price of a finished suggestion"),
     caveats: change.caveats,
     ...reportCase(result),
     searches: reportSearches(result),

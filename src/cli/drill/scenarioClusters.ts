@@ -1,5 +1,5 @@
 /** Takes the clusters of a drill from scenario files. The command and the library share it. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { formatList } from "../../base/formatText.ts";
 import type { ScenarioResult } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
@@ -47,7 +47,7 @@ export function clustersOfScenarios(inputs: readonly InputFile[]): ScenarioResul
   if (invalid !== undefined) return invalid;
   const namedClusters = nameClusters(setups.flatMap((setup) => (setup.ok ? [setup.value] : [])));
   const clusters = namedClusters.map(({ name, setup }, index) => {
-    const { file, warnings } = present(inputs[index], "a scenario");
+    const { file, warnings } = assertDefined(inputs[index], "a scenario");
     return { name: file.title?.trim() || name, setup, warnings: [...warnings, ...describeIgnoredSections(file)] };
   });
   return { ok: true, value: numberRepeatedNames(clusters) };

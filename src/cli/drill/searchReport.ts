@@ -1,5 +1,5 @@
 /** Converts what a failure did to searches to its public form. */
-import { between, type Micros, toSeconds } from "../../base/units.ts";
+import { type Micros, timeBetween, toSeconds } from "../../base/units.ts";
 import type { CellResult, Range } from "../../drill/drillTypes.ts";
 import type { DrillOpenRange, DrillSearches } from "./reportTypes.ts";
 
@@ -9,7 +9,7 @@ function reportRange({ min, max }: Range): DrillOpenRange {
 
 export function reportSearches({ searches }: CellResult): DrillSearches {
   const { worstAnswer, graceSeconds, causes, spans, faultAt, scenario } = searches.worst.searches;
-  const countSeconds = (time: Micros): number => toSeconds(between(faultAt, time));
+  const countSeconds = (time: Micros): number => toSeconds(timeBetween(faultAt, time));
   return {
     outageSeconds: reportRange(searches.outageSeconds),
     wrongSeconds: reportRange(searches.wrongSeconds),

@@ -1,5 +1,5 @@
 /** Compares latencies, losses and wrong answers of one scenario under every combination of some settings. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { formatCount, formatList } from "../../base/formatText.ts";
 import { createHash, feedText, hashText } from "../../base/hash.ts";
 import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparison/comparisonSummary.ts";
@@ -159,11 +159,11 @@ async function open(name: string | undefined, combinations: Combinations): Promi
     checkSameTexts(scenarioFile.value, changed.value);
     // Compiling here rejects incompatible settings before any trial runs.
     for (const warning of new Set(compileForSeed(changed.value, 0).warnings)) {
-      caseWarnings.push({ label: present(reportedCases[index], "a case").label, text: warning });
+      caseWarnings.push({ label: assertDefined(reportedCases[index], "a case").label, text: warning });
     }
     feedText(inputs, serialiseInputs(changed.value));
     return {
-      ...present(reportedCases[index], "a case"),
+      ...assertDefined(reportedCases[index], "a case"),
       trial: (seed: number) => runComparisonTrial(compileForSeed(changed.value, seed)),
     };
   });
@@ -178,7 +178,7 @@ function parseCombinations({ set = "" }: ExperimentFlags): Combinations {
 
 export const compareExperiment: Experiment = {
   name: "compare",
-  about: "Runs a scenario under every combination of the options that you set, and compares the results.",
+  description: "Runs a scenario under every combination of the options that you set, and compares the results.",
   details: [
     "SCENARIO is a scenario file or the name of a built-in scenario. Every combination runs with the same seeds.",
     "A case wins only if it is no worse on lost writes, failed requests, outages, stale answers and latency. Otherwise the conclusion names the best cases on each concern; the price of machines is not considered.",
@@ -189,12 +189,12 @@ export const compareExperiment: Experiment = {
   flags: {
     set: {
       value: "OPTION=A,B",
-      about:
+      description:
         "a scenario option or database setting, and the values to try, such as cluster.writeQuorum=1,2,3; can be repeated",
-      repeats: true,
+      isRepeatable: true,
     },
   },
   trials: 20,
   open: (flags, subject) => open(subject, parseCombinations(flags)),
-  tell: (flags, subject = "") => createReporter(subject, parseCombinations(flags)),
+  createReporter: (flags, subject = "") => createReporter(subject, parseCombinations(flags)),
 };

@@ -1,11 +1,16 @@
 /** Measures each run of `experiment compare`, aggregates the metrics over seeds, and selects those that the conclusion weighs. */
 
 import { toSeconds } from "../../base/units.ts";
-import { type ComparedCase, computeShare, type Figures } from "../../data/comparison/comparisonConcerns.ts";
+import { type ComparedCase, type ComparisonFigures, computeShare } from "../../data/comparison/comparisonConcerns.ts";
 import { type DataLossRisk, dataLossRisk } from "../../data/comparison/dataLossRisk.ts";
 import type { ScenarioRun } from "../../data/scenarios/scenario.ts";
 import { currentClusterConfig } from "../../model/cluster/membership.ts";
-import { type Histogram, quantileOf, quantilesOf, toHistogram } from "../../model/observers/quantiles.ts";
+import {
+  type Histogram,
+  quantileOfHistograms,
+  summarizeLatencies,
+  toHistogram,
+} from "../../model/observers/quantiles.ts";
 import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests/requests.ts";
@@ -25,7 +30,7 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
   // A sharded cluster measures recall on client searches. An unsharded one uses fixed test queries.
   const recall = answers === undefined ? report.recallAtK : { mean: reads.recall, least: reads.leastRecall };
   const readLatencies = latencies.answersAtClient();
-  const latencyQuantiles = quantilesOf(readLatencies);
+  const latencyQuantiles = summarizeLatencies(readLatencies);
   const optionalMetrics = {
     // These four are for consumers of `--part` files. The summary pools the latencies of all runs instead.
     clientWriteP50: latencyMs.client.write.p50,
@@ -141,10 +146,10 @@ export function summariseComparison(trials: readonly Trial[]) {
   const worstShard = collectMetric(trials, "unavailableWorstShard");
   return {
     seeds: trials.length,
-    clientWriteLatencyP50Ms: quantileOf(writes, 0.5),
-    clientWriteLatencyP99Ms: quantileOf(writes, 0.99),
-    clientReadLatencyP50Ms: quantileOf(reads, 0.5),
-    clientReadLatencyP99Ms: quantileOf(reads, 0.99),
+    clientWriteLatencyP50Ms: quantileOfHistograms(writes, 0.5),
+    clientWriteLatencyP99Ms: quantileOfHistograms(writes, 0.99),
+    clientReadLatencyP50Ms: quantileOfHistograms(reads, 0.5),
+    clientReadLatencyP99Ms: quantileOfHistograms(reads, 0.99),
     writesAcknowledged: sumOf("acknowledged"),
     acknowledgedWritesLost: sumOf("lost"),
     answers: sumOf("answers"),
@@ -160,8 +165,8 @@ export function summariseComparison(trials: readonly Trial[]) {
     // The fraction of all items that were in the shards a search queried.
     ...(searchedShares.length === 0 ? {} : { searchShareReadMean: meanOrZero(searchedShares) }),
     seedsWithLosses: collectMetric(trials, "lost").filter((lostCount) => lostCount > 0).length,
-    clientSearchLatencyP50Ms: quantileOf(searches, 0.5),
-    clientSearchLatencyP99Ms: quantileOf(searches, 0.99),
+    clientSearchLatencyP50Ms: quantileOfHistograms(searches, 0.5),
+    clientSearchLatencyP99Ms: quantileOfHistograms(searches, 0.99),
     // Utilisation of the busiest machine, from 0 to 1.
     ...(busiest.length === 0 ? {} : { busiestMachineShareMean: meanOrZero(busiest) }),
     ...(worstShard.length === 0 ? {} : { unavailableSecondsWorstShard: meanOrZero(worstShard) }),
@@ -201,7 +206,7 @@ function readsItems(trials: readonly Trial[]): boolean {
   return trials.some(({ answers, searches }) => answers !== searches);
 }
 
-function toFigures(trials: readonly Trial[]): Figures {
+function toFigures(trials: readonly Trial[]): ComparisonFigures {
   const summary = summariseComparison(trials);
   const {
     searchRecallAtKMean: recall,

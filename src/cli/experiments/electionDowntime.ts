@@ -1,14 +1,14 @@
 /** Measures how long a cluster has no leader after its leader's crash (Raft paper 9.3, figure 16; thesis chapter 9). */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { formatCount, formatPercent } from "../../base/formatText.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../base/ids.ts";
 import { nextFraction, rngStream } from "../../base/rng.ts";
-import { after, between, type Micros, micros, millis, seconds, toMillis, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, millis, seconds, timeBetween, toMillis, ZERO } from "../../base/units.ts";
 import { datasetByName } from "../../data/datasets/dataset.ts";
 import { InlineRun } from "../../model/cluster/inlineRun.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
-import { quantilesOf } from "../../model/observers/quantiles.ts";
+import { summarizeLatencies } from "../../model/observers/quantiles.ts";
 import { createKillCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
@@ -104,8 +104,8 @@ function prepare(run: InlineRun, { replicas, alive, logs, electionTimeout: [, ma
   const laggingFollowers = logs === "equal" ? [] : followers.slice(Math.ceil(alive / 2), alive);
   if (laggingFollowers.length === 0) return;
   for (const id of laggingFollowers) run.command({ kind: "refuseWrites", replicaId: id });
-  const item = present(datasetByName("colours").items[0], "an item");
-  const { embedding: values, payload } = present(item.drafts[0], "a draft");
+  const item = assertDefined(datasetByName("colours").items[0], "an item");
+  const { embedding: values, payload } = assertDefined(item.drafts[0], "a draft");
   run.command({ kind: "write", client: clientId(1), draft: { kind: "put", id: item.id, values, payload } });
 }
 
@@ -129,7 +129,7 @@ class ElectionTracker {
 
   fact(event: ClusterEvent): void {
     if (event.source === "client" && event.fact.kind === "writeAcknowledged") {
-      if (between(this.#crashedAt, event.at) >= event.fact.latency) this.savedAt ??= event.at;
+      if (timeBetween(this.#crashedAt, event.at) >= event.fact.latency) this.savedAt ??= event.at;
     }
     if (event.source !== "replica" || event.replicaId === this.#crashedLeader || this.heardAt !== undefined) return;
     const { fact, at, replicaId: id } = event;
@@ -161,7 +161,7 @@ export function runDowntimeTrial(setting: DowntimeSetting, seed: number): Trial 
   const { heartbeatInterval } = config.cluster;
   const [, max] = setting.electionTimeout;
   const wait = micros(2 * max + nextFraction(rngStream(seed, CRASH_STREAM)) * heartbeatInterval);
-  run.runUntil(after(run.state.now, wait));
+  run.runUntil(addTime(run.state.now, wait));
   const crashedLeader = liveLeader(run.state)?.id ?? leader;
   const crashAt = run.state.now;
   const elections = new ElectionTracker(crashedLeader, setting.alive, crashAt);
@@ -169,8 +169,9 @@ export function runDowntimeTrial(setting: DowntimeSetting, seed: number): Trial 
   run.command(createKillCommand(crashedLeader));
   const hasWrites = (setting.writesPerSecond ?? 0) > 0;
   const isOver = () => elections.heardAt !== undefined && (!hasWrites || elections.savedAt !== undefined);
-  while (!isOver() && between(crashAt, run.state.now) < TRIAL_TIMEOUT) run.step();
-  const millisSinceCrash = (at: Micros | undefined) => toMillis(between(crashAt, at ?? after(crashAt, TRIAL_TIMEOUT)));
+  while (!isOver() && timeBetween(crashAt, run.state.now) < TRIAL_TIMEOUT) run.step();
+  const millisSinceCrash = (at: Micros | undefined) =>
+    toMillis(timeBetween(crashAt, at ?? addTime(crashAt, TRIAL_TIMEOUT)));
   return {
     heard: millisSinceCrash(elections.heardAt),
     voted: millisSinceCrash(elections.wonAt),
@@ -184,9 +185,9 @@ export function runDowntimeTrial(setting: DowntimeSetting, seed: number): Trial 
  * measure the time until every live replica has heard from the new leader.
  */
 export function summariseDowntime(trials: readonly Trial[]) {
-  const { count, ...heardQuantiles } = quantilesOf(collectMetric(trials, "heard"));
-  const { count: _, ...votedQuantiles } = quantilesOf(collectMetric(trials, "voted"));
-  const { count: saves, ...acknowledgedQuantiles } = quantilesOf(collectMetric(trials, "saved"));
+  const { count, ...heardQuantiles } = summarizeLatencies(collectMetric(trials, "heard"));
+  const { count: _, ...votedQuantiles } = summarizeLatencies(collectMetric(trials, "voted"));
+  const { count: saves, ...acknowledgedQuantiles } = summarizeLatencies(collectMetric(trials, "saved"));
   return {
     trials: count,
     ...heardQuantiles,
@@ -207,7 +208,7 @@ function tabulateDowntime(
   trials: readonly Trial[],
 ): ResultTable {
   const rows = MILESTONES.flatMap(([metric, label]) => {
-    const { count, mean, p50, p90, p99, p999, max } = quantilesOf(collectMetric(trials, metric));
+    const { count, mean, p50, p90, p99, p999, max } = summarizeLatencies(collectMetric(trials, metric));
     const cells = [mean, p50, p90, p99, p999, max].map((value) =>
       (value ?? 0).toLocaleString("en-US", { minimumFractionDigits: 1, maximumFractionDigits: 1 }),
     );
@@ -231,24 +232,25 @@ function tabulateDowntime(
 
 export const electionDowntime: Experiment = {
   name: "election-downtime",
-  about: "Measures the time from a leader's crash until every live follower has heard from the new leader, in ms.",
+  description:
+    "Measures the time from a leader's crash until every live follower has heard from the new leader, in ms.",
   example: "--replicas 3 --election-timeout 1s-2s",
   flags: {
-    "election-timeout": { value: "150ms-300ms", about: "range of the election timeout", default: "150ms-300ms" },
-    "one-way": { value: "1ms", about: "latency of a message, or a range such as 5ms-15ms", default: "1ms" },
-    replicas: { value: "N", about: "number of replicas, from 3 to 50", default: "5" },
-    alive: { value: "N", about: "replicas that are up after the crash", default: "all others" },
+    "election-timeout": { value: "150ms-300ms", description: "range of the election timeout", default: "150ms-300ms" },
+    "one-way": { value: "1ms", description: "latency of a message, or a range such as 5ms-15ms", default: "1ms" },
+    replicas: { value: "N", description: "number of replicas, from 3 to 50", default: "5" },
+    alive: { value: "N", description: "replicas that are up after the crash", default: "all others" },
     logs: {
       value: "equal|differ",
-      about: "with differ, half of the survivors lack the last entry and cannot win",
+      description: "with differ, half of the survivors lack the last entry and cannot win",
       default: "equal",
     },
-    disk: { value: "13ms", about: "how long a vote takes to reach the disk", default: "0" },
-    heartbeat: { value: "100ms", about: "time between heartbeats", default: "half of the shortest timeout" },
-    "pre-vote": { value: "on|off", about: "use pre-vote and check-quorum, as etcd does", default: "off" },
+    disk: { value: "13ms", description: "how long a vote takes to reach the disk", default: "0" },
+    heartbeat: { value: "100ms", description: "time between heartbeats", default: "half of the shortest timeout" },
+    "pre-vote": { value: "on|off", description: "use pre-vote and check-quorum, as etcd does", default: "off" },
     "writes-per-second": {
       value: "N",
-      about: "write rate, from 0 to 1000; above 0, also measures the time to the first write",
+      description: "write rate, from 0 to 1000; above 0, also measures the time to the first write",
       default: "0",
     },
   },

@@ -57,7 +57,7 @@ export type ExperimentFlags = Readonly<Record<string, string | undefined>>;
 
 export interface Experiment {
   readonly name: string;
-  readonly about: string;
+  readonly description: string;
   /** Further paragraphs for the experiment's help page. */
   readonly details?: string;
   /** The arguments that follow the name in the help page's example. */
@@ -73,7 +73,7 @@ export interface Experiment {
     subject: string | undefined,
   ) => PreparedExperiment | Promise<PreparedExperiment>;
   /** Builds the reporter without reading input files, for `--merge`. Not needed if `open` reads none. */
-  readonly tell?: (flags: ExperimentFlags, subject: string | undefined) => ExperimentReporter;
+  readonly createReporter?: (flags: ExperimentFlags, subject: string | undefined) => ExperimentReporter;
 }
 
 /** Collects the metric `name` from every trial that has it. */

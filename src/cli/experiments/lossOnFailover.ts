@@ -5,7 +5,7 @@
  */
 import { replicaId } from "../../base/ids.ts";
 import { nextFraction, rngStream } from "../../base/rng.ts";
-import { after, micros, millis, seconds } from "../../base/units.ts";
+import { addTime, micros, millis, seconds } from "../../base/units.ts";
 import { datasetByName } from "../../data/datasets/dataset.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING, monitorOf } from "../../model/observers/monitor.ts";
@@ -50,12 +50,12 @@ function buildConfig({ mode, writeQuorum, oneWayMillis, writesPerSecond }: LossS
 function runLossTrial(setting: LossSetting, seed: number): Trial {
   const run = createRun({ config: buildConfig(setting, seed) }, datasetByName("colours"), MINIMAL_MONITORING);
   run.runUntil(micros(2_000_000 + nextFraction(rngStream(seed, CRASH_STREAM)) * 1_000_000));
-  run.take({ command: { kind: "isolate", replicaId: leader } });
-  run.take({ command: { kind: "crash", replicaId: leader } });
-  run.runUntil(after(run.at, seconds(2)));
-  run.take({ command: { kind: "heal" } });
-  run.take({ command: { kind: "restart", replicaId: leader } });
-  run.runUntil(after(run.at, seconds(4)));
+  run.applyCommand({ command: { kind: "isolate", replicaId: leader } });
+  run.applyCommand({ command: { kind: "crash", replicaId: leader } });
+  run.runUntil(addTime(run.at, seconds(2)));
+  run.applyCommand({ command: { kind: "heal" } });
+  run.applyCommand({ command: { kind: "restart", replicaId: leader } });
+  run.runUntil(addTime(run.at, seconds(4)));
   const { acknowledged, unknown } = countWriteOutcomes(monitorOf(run.state).requests);
   return { acknowledged, lost: monitorOf(run.state).lostWrites, unknown };
 }
@@ -85,9 +85,9 @@ const LATENCIES = [1, 10, 50] as const;
 
 export const lossOnFailover: Experiment = {
   name: "loss-on-failover",
-  about: "Counts the acknowledged writes that are lost when the leader's site fails.",
+  description: "Counts the acknowledged writes that are lost when the leader's site fails.",
   example: "--trials 20",
-  flags: { "writes-per-second": { value: "N", about: "write rate, from 1 to 1000", default: 100 } },
+  flags: { "writes-per-second": { value: "N", description: "write rate, from 1 to 1000", default: 100 } },
   trials: 100,
   open: (flags) => {
     const writesPerSecond = parseIntegerFlag(flags, "writes-per-second", 1, 1_000) ?? 100;

@@ -5,7 +5,7 @@
  */
 import { Heap } from "../../base/heap.ts";
 import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
-import { later, type Micros, micros, millis, toMillis, ZERO } from "../../base/units.ts";
+import { type Micros, maxTime, micros, millis, toMillis, ZERO } from "../../base/units.ts";
 import { drawLatency } from "../../model/network/latency.ts";
 import type { LatencyModel } from "../../model/protocol/network/latency.ts";
 import { parseChoiceFlag } from "../flags.ts";
@@ -61,21 +61,21 @@ export const PBS_LATENCIES = {
 interface Arrival {
   readonly at: Micros;
   /** Sequence number, which breaks ties between simultaneous arrivals. */
-  readonly sent: number;
+  readonly sequence: number;
   readonly act: (at: Micros) => void;
 }
 
 /** One trial: a write and the read directly after it. Times are in milliseconds. */
 export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: StalenessSetting, seed: number): Trial {
   const rng = rngStream(seed, Stream.link);
-  const queue = new Heap<Arrival>((a, b) => a.at < b.at || (a.at === b.at && a.sent < b.sent));
+  const queue = new Heap<Arrival>((a, b) => a.at < b.at || (a.at === b.at && a.sequence < b.sequence));
   let sentCount = 0;
   const { elsewhere = ZERO } = latencies;
   const pickHomeReplica = () => (elsewhere === ZERO ? 0 : nextBelow(rng, REPLICAS));
   const homes = { write: pickHomeReplica(), read: pickHomeReplica() };
   const send = (at: Micros, latency: LatencyModel, isRemote: boolean, act: Arrival["act"]) => {
     sentCount += 1;
-    queue.push({ at: micros(at + drawLatency(rng, latency) + (isRemote ? elsewhere : 0)), sent: sentCount, act });
+    queue.push({ at: micros(at + drawLatency(rng, latency) + (isRemote ? elsewhere : 0)), sequence: sentCount, act });
   };
   /**
    * Asks every replica. `onAsked` is called when the message reaches a replica, and `onAnswered` once `quorum` answers
@@ -128,7 +128,7 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
     write: toMillis(took.write),
     read: toMillis(took.read),
     fresh: readFrom.some((replica) => freshReplicas.has(replica)) ? 1 : 0,
-    freshAfter: toMillis(later(ZERO, micros(Math.min(...missedBy)))),
+    freshAfter: toMillis(maxTime(ZERO, micros(Math.min(...missedBy)))),
   };
 }
 
@@ -164,10 +164,10 @@ const NAMES = Object.keys(PBS_LATENCIES);
 
 export const staleness: Experiment = {
   name: "staleness",
-  about:
+  description:
     "Measures how soon reads see a write in a separate, simplified model of quorums, not in the simulator's leaderless mode. Each trial is one write and one read.",
   example: "--trials 1000",
-  flags: { latencies: { value: "NAME", about: `the latency distribution: ${NAMES.join(", ")}`, default: "all" } },
+  flags: { latencies: { value: "NAME", description: `the latency distribution: ${NAMES.join(", ")}`, default: "all" } },
   trials: 20_000,
   open: (flags) => {
     const only = parseChoiceFlag(flags, "latencies", ["all", ...NAMES]) ?? "all";

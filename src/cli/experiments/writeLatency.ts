@@ -110,7 +110,7 @@ function labelOf({ followers, mode, writeQuorum }: LatencySetting): string {
 
 export const writeLatency: Experiment = {
   name: "write-latency",
-  about: "Measures how long the leader takes to acknowledge a write, in ms. Each trial is 200 writes.",
+  description: "Measures how long the leader takes to acknowledge a write, in ms. Each trial is 200 writes.",
   example: "--trials 5",
   flags: {},
   trials: 50,

@@ -71,7 +71,7 @@ export interface Notation {
   /** Returns an atom's canonical text, or undefined if the token is invalid. */
   readonly atomText: (token: string) => string | undefined;
   /** The null literal. */
-  readonly nothing: string;
+  readonly nullLiteral: string;
   /** Spells a Jepsen keyword, such as `invoke`, in this notation. */
   readonly spell: (word: string) => string;
 }
@@ -81,7 +81,7 @@ export const EDN: Notation = {
   space: /[\s,]+|;[^\n]*/y,
   token: /#_|#\{|[()[\]{}]|\\[^\s]\w*|[^\s,()[\]{}";\\]+/y,
   atomText,
-  nothing: "nil",
+  nullLiteral: "nil",
   spell: (word) => `:${word}`,
 };
 
@@ -90,7 +90,7 @@ export const JSON_NOTATION: Notation = {
   space: /[\s,:]+|\/\/[^\n]*/y,
   token: /[[\]{}]|[\w.+-]+/y,
   atomText: jsonAtomText,
-  nothing: "null",
+  nullLiteral: "null",
   spell: (word) => `"${word}"`,
 };
 

@@ -19,9 +19,12 @@ function describeOperation({ kind, id, value, expected }: HistoryOperation): str
 }
 
 /** A hint for a read that would be right if the register had begun with another value; empty for other operations. */
-function suggestInitialValue({ kind, id, value, expected }: HistoryOperation, { isFromBefore }: HistoryFile): string {
+function suggestInitialValue(
+  { kind, id, value, expected }: HistoryOperation,
+  { predatesHistory }: HistoryFile,
+): string {
   const observedValue = kind === "get" ? value : expected;
-  if (observedValue === undefined || !isFromBefore(id, observedValue)) return "";
+  if (observedValue === undefined || !predatesHistory(id, observedValue)) return "";
   return ` No operation wrote ${formatValue(observedValue)}. If it is the initial value, pass it with --initial.`;
 }
 
@@ -49,7 +52,7 @@ export function formatHistoryVerdict(verdict: HistoryVerdict, history: HistoryFi
       : "too many operations overlap. Try a history with fewer operations per register";
     return `Unknown: the check of ${abbreviateText(verdict.key)} did not finish because ${reason}.`;
   }
-  const { answer, held } = verdict;
+  const { answer, possibleValues } = verdict;
   const did = `process ${abbreviateText(answer.process)} ${describeOperation(answer)}, and no ordering of the operations allows that result.`;
-  return `Not linearizable. Line ${lineOf(answer)}: ${did}${describePossibleValues(held)}${suggestInitialValue(answer, history)}`;
+  return `Not linearizable. Line ${lineOf(answer)}: ${did}${describePossibleValues(possibleValues)}${suggestInitialValue(answer, history)}`;
 }

@@ -15,11 +15,11 @@ export const UNKNOWN_INITIAL_VALUE = "any";
 export interface HistoryFile {
   readonly operations: readonly HistoryOperation[];
   /** The values that the registers had before the first operation, for the checker. */
-  readonly beginning: Pick<HistoryOptions, "initially" | "mayBegin">;
+  readonly initialState: Pick<HistoryOptions, "initially" | "mayBegin">;
   /** The line in which `operation` ended, counted from 1. */
   lineOf(operation: HistoryOperation): number;
   /** True if `value` is probably older than the history: no operation writes it, and it is no assumed first value. */
-  isFromBefore(id: string, value: RegisterValue): boolean;
+  predatesHistory(id: string, value: RegisterValue): boolean;
 }
 
 type HistoryResult =
@@ -34,23 +34,23 @@ interface ParsedHistory {
 
 interface HistoryFormat {
   /** The possible first values of a register, unless `--initial` gives one. */
-  readonly usual: readonly RegisterValue[];
+  readonly defaultValues: readonly RegisterValue[];
   /** Parses `--initial`. Returns undefined unless it is exactly one value. */
-  heldOf(initial: string): RegisterValue | undefined;
+  parseInitial(initial: string): RegisterValue | undefined;
   read(text: string, beginnings: ParsedHistory["beginnings"]): ParsedHistoryLines;
 }
 
 const NATIVE_FORMAT: HistoryFormat = {
-  usual: NATIVE_INITIAL_VALUES,
+  defaultValues: NATIVE_INITIAL_VALUES,
   // Native values are always strings, so quotes are optional.
-  heldOf: (initial) => (initial === "null" ? null : initial.replace(/^"(.*)"$/s, "$1")),
+  parseInitial: (initial) => (initial === "null" ? null : initial.replace(/^"(.*)"$/s, "$1")),
   read: readNativeHistory,
 };
 
 function createJepsenFormat(notation: Notation, mapsIn: typeof readEdn): HistoryFormat {
   return {
-    usual: [notation.nothing],
-    heldOf: (initial) => {
+    defaultValues: [notation.nullLiteral],
+    parseInitial: (initial) => {
       const [value, extraValue] = parseLeadingValues(initial, notation, 2) ?? [];
       return value === undefined || extraValue !== undefined ? undefined : formatEdn(value);
     },
@@ -72,12 +72,13 @@ function parseHistory(text: string, initial: string | undefined): ParsedHistory 
   if (format === undefined) {
     return `unrecognised history format. Expected EDN, JSON or lines such as "0 :invoke :read nil"`;
   }
-  const initialValue = initial === undefined || initial === UNKNOWN_INITIAL_VALUE ? undefined : format.heldOf(initial);
+  const initialValue =
+    initial === undefined || initial === UNKNOWN_INITIAL_VALUE ? undefined : format.parseInitial(initial);
   if (initial !== undefined && initial !== UNKNOWN_INITIAL_VALUE && initialValue === undefined) {
     return `--initial: must be a single value in the history's notation, or "${UNKNOWN_INITIAL_VALUE}", not ${abbreviateValue(initial)}`;
   }
   const beginnings =
-    initial === UNKNOWN_INITIAL_VALUE ? undefined : initialValue === undefined ? format.usual : [initialValue];
+    initial === UNKNOWN_INITIAL_VALUE ? undefined : initialValue === undefined ? format.defaultValues : [initialValue];
   try {
     return { lines: format.read(text, beginnings), beginnings };
   } catch (error) {
@@ -122,9 +123,9 @@ export function readHistory(text: string, initial?: string): HistoryResult {
     ok: true,
     history: {
       operations,
-      beginning: secondValue === undefined ? { initially: () => only, mayBegin } : { mayBegin },
+      initialState: secondValue === undefined ? { initially: () => only, mayBegin } : { mayBegin },
       lineOf: ({ event }) => lineAt(event),
-      isFromBefore: (id, value) => initial === undefined && !mayBegin(id, value) && !writes(id, value),
+      predatesHistory: (id, value) => initial === undefined && !mayBegin(id, value) && !writes(id, value),
     },
   };
 }

@@ -47,7 +47,7 @@ function stripKeyword(text: string): string {
 }
 
 /** The operation in a map of the file; undefined if its process is not a client. */
-function parseOperation(element: Edn, { name: notation, nothing, spell }: Notation): Operation | undefined {
+function parseOperation(element: Edn, { name: notation, nullLiteral, spell }: Notation): Operation | undefined {
   const { line } = element;
   if (element.kind !== "map")
     throw new HistoryParseError(
@@ -56,17 +56,17 @@ function parseOperation(element: Edn, { name: notation, nothing, spell }: Notati
     );
   const textOf = (key: string): string | undefined => {
     const value = element.entries.get(spell(key));
-    const text = value === undefined ? nothing : formatEdn(value);
-    return text === nothing ? undefined : text;
+    const text = value === undefined ? nullLiteral : formatEdn(value);
+    return text === nullLiteral ? undefined : text;
   };
   const process = textOf("process") ?? textOf("client");
   if (process === undefined) {
     const form = `a history in ${notation} must be a list or a sequence of operations`;
     throw new HistoryParseError(line, `the operation has no ${spell("process")}: ${form}`);
   }
-  const name = textOf("f") ?? nothing;
+  const name = textOf("f") ?? nullLiteral;
   const f = OPERATIONS.get(stripKeyword(name));
-  const typeText = textOf("type") ?? nothing;
+  const typeText = textOf("type") ?? nullLiteral;
   const type = EVENT_TYPES.find((candidate) => candidate === stripKeyword(typeText));
   // Other harnesses name their clients with strings. A nemesis, whatever its name, logs only non-register `info`
   // events.
@@ -155,14 +155,18 @@ function createRegisterResolver(
 
 function toHistoryEvent(
   { process, type, f, id, value, line }: KeyedOperation,
-  { nothing, spell }: Notation,
+  { nullLiteral, spell }: Notation,
   time: number,
 ): HistoryEvent {
   const event = { process, type, f, id, time };
   if (f !== "cas") {
     // A read that ended without a value tells nothing, unlike a read that ended with `nil`.
     const isValueUnknown = f === "get" && type === "ok" && value === undefined;
-    return { ...event, type: isValueUnknown ? "info" : type, value: value === undefined ? nothing : formatEdn(value) };
+    return {
+      ...event,
+      type: isValueUnknown ? "info" : type,
+      value: value === undefined ? nullLiteral : formatEdn(value),
+    };
   }
   const change = asPair(value);
   if (change !== undefined) return { ...event, expected: formatEdn(change[0]), value: formatEdn(change[1]) };
@@ -181,15 +185,17 @@ function isCollection(value: RegisterValue | undefined): boolean {
 /** Refuses histories of other tests, such as bank balances: there, reads return a collection that nobody writes. */
 function rejectNonRegisterReads(
   lines: ParsedHistoryLines,
-  { nothing, spell }: Notation,
+  { nullLiteral, spell }: Notation,
   initialValues: readonly RegisterValue[] | undefined,
 ): void {
-  const answers = lines.filter(({ event: { f, type, value } }) => f === "get" && type === "ok" && value !== nothing);
+  const answers = lines.filter(
+    ({ event: { f, type, value } }) => f === "get" && type === "ok" && value !== nullLiteral,
+  );
   const [firstAnswer] = answers;
   if (firstAnswer === undefined || answers.some(({ event }) => !isCollection(event.value))) return;
   if (initialValues?.some(isCollection) || lines.some(({ event: { f, value } }) => f !== "get" && isCollection(value)))
     return;
-  const message = `every ${spell("read")} returns a collection, such as ${abbreviateText(firstAnswer.event.value ?? nothing)}, but no operation writes one`;
+  const message = `every ${spell("read")} returns a collection, such as ${abbreviateText(firstAnswer.event.value ?? nullLiteral)}, but no operation writes one`;
   throw new HistoryParseError(
     firstAnswer.line,
     `${message}. This looks like another data type, and only registers can be checked`,

@@ -19,7 +19,7 @@ export interface Retry {
   readonly status: number;
   readonly seconds: number;
   /** Counted from 1. */
-  readonly number: number;
+  readonly attempt: number;
 }
 
 export interface HubDownload extends Pick<DownloadOptions, "maxStallMs" | "onProgress"> {
@@ -77,7 +77,7 @@ async function requestFile(url: string, file: ModelFile, options: HubDownload): 
       const tokenAdvice = status === 429 && token === undefined ? ", set HF_TOKEN to get your own rate limit" : "";
       throw unavailable(`status ${status} ${reason}`, `try again later${tokenAdvice}`);
     }
-    await waitToRetry({ status, seconds, number: retries + 1 });
+    await waitToRetry({ status, seconds, attempt: retries + 1 });
   }
 }
 

@@ -28,7 +28,7 @@ function describeRuns(failed: readonly Report[], reports: readonly Report[]): st
 interface Failure {
   readonly label: string;
   readonly failed: readonly Report[];
-  readonly first: VerdictReport;
+  readonly firstViolation: VerdictReport;
 }
 
 function findFailures(reports: readonly Report[], expected: readonly string[], test: VerdictTest): readonly Failure[] {
@@ -37,7 +37,7 @@ function findFailures(reports: readonly Report[], expected: readonly string[], t
     const firstViolation = failed[0]?.verdicts[name];
     return firstViolation === undefined
       ? []
-      : { label: expected.includes(name) ? `${name} (expected)` : name, failed, first: firstViolation };
+      : { label: expected.includes(name) ? `${name} (expected)` : name, failed, firstViolation };
   });
 }
 
@@ -47,12 +47,12 @@ function describeTime({ at }: VerdictReport): string {
 
 /** One sentence for each setting or fault that allowed anomalies. */
 function describeAnomalies(anomalies: readonly Failure[], runs: number): readonly string[] {
-  return [...new Set(anomalies.map(({ first }) => first.withdrawnBy))].map((cause) => {
+  return [...new Set(anomalies.map(({ firstViolation }) => firstViolation.withdrawnBy))].map((cause) => {
     const names = anomalies
-      .filter(({ first }) => first.withdrawnBy === cause)
+      .filter(({ firstViolation }) => firstViolation.withdrawnBy === cause)
       .map(
-        ({ label, failed, first }) =>
-          label + (runs === 1 ? describeTime(first) : ` in ${failed.length} of ${runs} runs`),
+        ({ label, failed, firstViolation }) =>
+          label + (runs === 1 ? describeTime(firstViolation) : ` in ${failed.length} of ${runs} runs`),
       );
     return `Did not hold: ${names.join(", ")}. Not guaranteed here (${cause}).`;
   });
@@ -102,8 +102,8 @@ function describeRequirement(reports: readonly Report[], requirement: Requiremen
 /** Guarantees, anomalies that the settings allow, and the scenario's own requirements. */
 export function summarizeChecks(reports: readonly Report[], { expect, require }: Scenario): readonly LabelledText[] {
   const violations = findFailures(reports, expect, isViolation).map(
-    ({ label, failed, first }) =>
-      `VIOLATED: ${label}${describeRuns(failed, reports)}${describeTime(first)}: ${first.message}`,
+    ({ label, failed, firstViolation }) =>
+      `VIOLATED: ${label}${describeRuns(failed, reports)}${describeTime(firstViolation)}: ${firstViolation.message}`,
   );
   return [
     ["Guarantees", [...violations, ...describeMissingFailures(reports, expect), ...describeIntact(reports)]],

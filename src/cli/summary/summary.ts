@@ -1,5 +1,5 @@
 /** The one-screen summary that `sim` prints in a terminal. Every measurement in it comes from the JSON report. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { formatList } from "../../base/formatText.ts";
 import { countUnsuccessful, REQUEST_KINDS } from "../../model/protocol/requests/requests.ts";
 import type { FoundScenario } from "../findScenario.ts";
@@ -40,7 +40,7 @@ function describeResult({ require, puzzle }: FoundScenario, { exitCode, reports 
 /** Formats the summary of a scenario's runs. `name` is the heading if the scenario has no title. */
 export function formatSimSummary(name: string, scenario: FoundScenario, results: SeedResults): string {
   const { reports } = results;
-  const firstReport = present(reports[0], "a report");
+  const firstReport = assertDefined(reports[0], "a report");
   const isSingle = reports.length === 1;
   const runs = isSingle
     ? `seed ${firstReport.seed}, run hash ${firstReport.runHash}`

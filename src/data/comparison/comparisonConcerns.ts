@@ -11,7 +11,7 @@ export const CONCERNS = ["Durability", "Availability", "Answer quality", "Latenc
 export type Concern = (typeof CONCERNS)[number];
 
 /** The measurements of one run, or of several runs with the same settings. Lower is better, and null is not measured. */
-export interface Figures {
+export interface ComparisonFigures {
   /** Numbers of acknowledged writes. `lost` leaves out those that a restore has brought back. */
   readonly lost: number;
   readonly discarded: number;
@@ -44,7 +44,7 @@ export interface Figures {
 }
 
 /** One column of a comparison. */
-export interface ComparedCase extends Figures {
+export interface ComparedCase extends ComparisonFigures {
   readonly name: string;
   readonly acknowledged: number;
   readonly answers: number;
@@ -58,7 +58,7 @@ export interface ComparedCase extends Figures {
   /** With shards: the largest share of the true neighbours that one search missed. */
   readonly mostMissed?: number | null;
   /** In the same order for every case. Absent for a single run, which gets no significance test. */
-  readonly seeds?: readonly Figures[];
+  readonly seeds?: readonly ComparisonFigures[];
 }
 
 export function computeShare(part: number, total: number): number | null {
@@ -106,7 +106,7 @@ const MILLISECONDS = createScale(formatLatencyMs, 1);
 const BYTES = createScale((bytes) => formatFileSize(Math.round(bytes)), 1_000);
 
 export interface Measure extends Scale {
-  readonly key: keyof Figures;
+  readonly key: keyof ComparisonFigures;
   readonly concern: Concern;
   /** What the best cases have, as in "the shortest write outage". */
   readonly superlative: string;
@@ -115,19 +115,24 @@ export interface Measure extends Scale {
   /** The failed requests that the measure leaves out. Failing many of them can make a case look good. */
   readonly omits?: "failedWrites" | "failedReads";
   /** True if a case's value is no deficit, however it compares. */
-  readonly isHarmless?: (figures: Figures) => boolean;
+  readonly isHarmless?: (figures: ComparisonFigures) => boolean;
 }
 
 /** Without failures, an "outage" of about one request's latency is only that latency. */
-function hasNoWriteOutage({ failedWrites, writeOutage, writeP50 }: Figures): boolean {
+function hasNoWriteOutage({ failedWrites, writeOutage, writeP50 }: ComparisonFigures): boolean {
   return !failedWrites && writeOutage <= computeOrdinaryWaitSeconds(writeP50);
 }
 
-function hasNoReadOutage({ failedReads, readOutage, readP50, searchP50 }: Figures): boolean {
+function hasNoReadOutage({ failedReads, readOutage, readP50, searchP50 }: ComparisonFigures): boolean {
   return !failedReads && readOutage <= computeOrdinaryWaitSeconds(Math.max(readP50 ?? 0, searchP50 ?? 0));
 }
 
-type MeasureRow = readonly [keyof Figures, string, Scale, Pick<Measure, "isSecondary" | "omits" | "isHarmless">?];
+type MeasureRow = readonly [
+  keyof ComparisonFigures,
+  string,
+  Scale,
+  Pick<Measure, "isSecondary" | "omits" | "isHarmless">?,
+];
 
 const MEASURES_BY_CONCERN: Readonly<Record<Concern, readonly MeasureRow[]>> = {
   Durability: [

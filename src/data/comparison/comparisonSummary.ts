@@ -7,8 +7,8 @@ import {
   answeredNothing,
   CONCERNS,
   type ComparedCase,
+  type ComparisonFigures,
   type Concern,
-  type Figures,
 } from "./comparisonConcerns.ts";
 import {
   type Difference,
@@ -61,7 +61,7 @@ function nameSubject(subset: Cases, { cases, noun }: Context): string {
 /** For example "61.0 ms to 63.1 ms", or only "63.1 ms" if the values are equal. */
 function formatRange(
   subset: Cases,
-  key: keyof Figures | "mostMissed" | "recovered" | "stalled",
+  key: keyof ComparisonFigures | "mostMissed" | "recovered" | "stalled",
   format: (value: number) => string,
 ): string {
   const values = subset.flatMap((comparedCase) => comparedCase[key] ?? []);
@@ -70,29 +70,29 @@ function formatRange(
 }
 
 function describeLead(
-  { measure: { key, format, superlative, isSecondary }, best, behind, uncertain }: Difference,
+  { measure: { key, format, superlative, isSecondary }, bestCases, worseCases, uncertain }: Difference,
   context: Context,
 ): string {
-  const leadText = best.every((comparedCase) => comparedCase[key] === 0)
+  const leadText = bestCases.every((comparedCase) => comparedCase[key] === 0)
     ? superlative.replace("the fewest", "no")
     : superlative;
   if (context.isBesideTable && !isSecondary) return leadText;
-  const ownRange = leadText === superlative ? `${formatRange(best, key, format)}, ` : "";
-  const rivalText = behind.length === 1 && context.cases.length > 2 ? ` for ${listNames(behind)}` : "";
-  const doubtedLead = uncertain.length === behind.length ? "this" : `the lead over ${listNames(uncertain)}`;
+  const ownRange = leadText === superlative ? `${formatRange(bestCases, key, format)}, ` : "";
+  const rivalText = worseCases.length === 1 && context.cases.length > 2 ? ` for ${listNames(worseCases)}` : "";
+  const doubtedLead = uncertain.length === worseCases.length ? "this" : `the lead over ${listNames(uncertain)}`;
   const doubtText = context.lacksSeeds || uncertain.length === 0 ? "" : `; ${doubtedLead} could be chance`;
-  return `${leadText} (${ownRange}against ${formatRange(behind, key, format)}${rivalText}${doubtText})`;
+  return `${leadText} (${ownRange}against ${formatRange(worseCases, key, format)}${rivalText}${doubtText})`;
 }
 
 /** One sentence for measures that have the same best cases. */
 function describeBest(differences: Group<Difference>, context: Context): string {
-  const [{ best }] = differences;
+  const [{ bestCases }] = differences;
   const leadTexts = differences.map((difference) => describeLead(difference, context));
-  const otherCases = context.cases.filter((comparedCase) => !best.includes(comparedCase));
-  if (best.length > MAX_NAMED_CASES && otherCases.length <= MAX_NAMED_CASES) {
+  const otherCases = context.cases.filter((comparedCase) => !bestCases.includes(comparedCase));
+  if (bestCases.length > MAX_NAMED_CASES && otherCases.length <= MAX_NAMED_CASES) {
     return `Apart from ${listNames(otherCases)}, all have ${formatList(leadTexts)}.`;
   }
-  return `${listNames(best)} ${best.length === 1 ? "has" : "have"} ${formatList(leadTexts)}.`;
+  return `${listNames(bestCases)} ${bestCases.length === 1 ? "has" : "have"} ${formatList(leadTexts)}.`;
 }
 
 /** Qualifies a lead that was measured only on the requests that a case did not fail. */
@@ -100,7 +100,7 @@ function describeOmittedRequests(differences: readonly Difference[]): readonly s
   return (["failedWrites", "failedReads"] as const).flatMap((key) => {
     const flatteredCases = [
       ...new Set(
-        differences.filter(({ measure }) => measure.omits === key).flatMap((difference) => difference.flattered),
+        differences.filter(({ measure }) => measure.omits === key).flatMap((difference) => difference.flatteredCases),
       ),
     ];
     if (flatteredCases.length === 0) return [];
@@ -116,10 +116,10 @@ function selectMentioned({ cases, differences }: Context): readonly Difference[]
   const primary = differences.filter(({ measure }) => !measure.isSecondary);
   const contenders = listUnbeaten(cases, primary);
   return differences.filter(
-    ({ measure, behind }) =>
+    ({ measure, worseCases }) =>
       !measure.isSecondary ||
       primary.every((otherDifference) => otherDifference.measure.concern !== measure.concern) ||
-      behind.some((comparedCase) => contenders.includes(comparedCase)),
+      worseCases.some((comparedCase) => contenders.includes(comparedCase)),
   );
 }
 
@@ -221,7 +221,9 @@ export function concludeComparison(cases: Cases, wording: ConclusionWording): Co
   const mentionedDifferences = selectMentioned(context);
   const findings = CONCERNS.map((concern) => {
     const ofConcern = mentionedDifferences.filter(({ measure }) => measure.concern === concern);
-    const groups = groupBy(ofConcern, ({ best }) => best.map((comparedCase) => cases.indexOf(comparedCase)).join());
+    const groups = groupBy(ofConcern, ({ bestCases }) =>
+      bestCases.map((comparedCase) => cases.indexOf(comparedCase)).join(),
+    );
     const sentences = [
       ...groups.map((group) => describeBest(group, context)),
       ...describeOmittedRequests(ofConcern),

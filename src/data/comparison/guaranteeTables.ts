@@ -184,11 +184,11 @@ export function buildGuaranteeTables() {
       regional,
       "Here too, the columns to the left of “and a wrong clock” assume perfectly synchronized clocks.",
     ),
-    rules: VIOLATIONS_WITHOUT_RULE.map(({ rule, how }): VoidedGuarantees => {
+    rules: VIOLATIONS_WITHOUT_RULE.map(({ rule, explanation }): VoidedGuarantees => {
       const readPolicy = rule === "quorumReadWaits" ? "quorum" : STRONGEST_CONFIG.readPolicy;
       return {
         what: rule,
-        how,
+        how: explanation,
         verdicts: findVoidedGuarantees({
           ...STRONGEST_CONFIG,
           readPolicy,

@@ -7,7 +7,7 @@ import {
   acknowledgedNothing,
   answeredNothing,
   type ComparedCase,
-  type Figures,
+  type ComparisonFigures,
   MEASURES,
   type Measure,
 } from "./comparisonConcerns.ts";
@@ -16,11 +16,11 @@ import {
 export interface Difference {
   readonly measure: Measure;
   /** The case with the lowest value, and all that tie with it. */
-  readonly best: readonly ComparedCase[];
-  /** The cases in `best` that failed many of the requests which the measure would have covered. */
-  readonly flattered: readonly ComparedCase[];
-  readonly behind: readonly ComparedCase[];
-  /** The cases in `behind` whose deficit could be chance. */
+  readonly bestCases: readonly ComparedCase[];
+  /** The cases in `bestCases` that failed many of the requests which the measure would have covered. */
+  readonly flatteredCases: readonly ComparedCase[];
+  readonly worseCases: readonly ComparedCase[];
+  /** The cases in `worseCases` whose deficit could be chance. */
   readonly uncertain: readonly ComparedCase[];
 }
 
@@ -45,7 +45,11 @@ export function minSeedsForSignificance(caseCount: number): number {
   return seeds;
 }
 
-function isWorse(figures: Figures | undefined, otherFigures: Figures | undefined, { key, exceeds }: Measure): boolean {
+function isWorse(
+  figures: ComparisonFigures | undefined,
+  otherFigures: ComparisonFigures | undefined,
+  { key, exceeds }: Measure,
+): boolean {
   const [value, otherValue] = [figures?.[key], otherFigures?.[key]];
   return typeof value === "number" && typeof otherValue === "number" && exceeds(value, otherValue);
 }
@@ -79,16 +83,16 @@ function findDifference(cases: readonly ComparedCase[], measure: Measure): Diffe
   const measured = cases.filter((entry) => typeof entry[measure.key] === "number");
   const lowestValue = Math.min(...measured.flatMap((entry) => entry[measure.key] ?? []));
   const lowest = measured.filter((entry) => entry[measure.key] === lowestValue);
-  const behind = measured.filter((entry) => isWorse(entry, lowest[0], measure) && !measure.isHarmless?.(entry));
-  if (behind.length === 0) return undefined;
-  const best = measured.filter((entry) => !isWorse(entry, lowest[0], measure));
+  const worseCases = measured.filter((entry) => isWorse(entry, lowest[0], measure) && !measure.isHarmless?.(entry));
+  if (worseCases.length === 0) return undefined;
+  const bestCases = measured.filter((entry) => !isWorse(entry, lowest[0], measure));
   const level = pairwiseSignificanceLevel(cases.length);
   return {
     measure,
-    best,
-    flattered: listFlattered(best, cases, measure),
-    behind,
-    uncertain: behind.filter(
+    bestCases,
+    flatteredCases: listFlattered(bestCases, cases, measure),
+    worseCases,
+    uncertain: worseCases.filter(
       (entry) => !lowest.some((otherCase) => isConsistentlyWorse(entry, otherCase, measure, level)),
     ),
   };
@@ -99,11 +103,11 @@ export function listUnbeaten(
   cases: readonly ComparedCase[],
   differences: readonly Difference[],
 ): readonly ComparedCase[] {
-  return cases.filter((entry) => differences.every(({ behind }) => !behind.includes(entry)));
+  return cases.filter((entry) => differences.every(({ worseCases }) => !worseCases.includes(entry)));
 }
 
 export function isClearlyBehind(entry: ComparedCase, differences: readonly Difference[]): boolean {
-  return differences.some(({ behind, uncertain }) => behind.includes(entry) && !uncertain.includes(entry));
+  return differences.some(({ worseCases, uncertain }) => worseCases.includes(entry) && !uncertain.includes(entry));
 }
 
 export function findTradeOffs(cases: readonly ComparedCase[]): TradeOffs {

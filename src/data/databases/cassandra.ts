@@ -20,7 +20,7 @@ const CASSANDRA_REGION_LEVELS: TemplatesByQuorum = {
 export const CASSANDRA: Database = {
   name: "Cassandra",
   version: "5.0 and later",
-  whoWrites: "anybody",
+  writeTopology: "anybody",
   settings: CASSANDRA_SETTINGS,
   disk: {
     set: "commitlog_sync: batch",
@@ -52,7 +52,7 @@ export const CASSANDRA: Database = {
   ],
   cellWarnings: [
     {
-      when: (_, { cluster }) => cluster.replicaCount > 1,
+      appliesIf: (_, { cluster }) => cluster.replicaCount > 1,
       failures: ["leader-crash", "leader-restart", "zone-outage"],
       error: "agreement",
       server: "Cassandra 5.0.9",

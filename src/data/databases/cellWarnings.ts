@@ -23,7 +23,7 @@ export interface CellWarning {
 
 export interface WarningRule extends CellWarning {
   /** `settings` has only the database's settings that have an effect in this cluster. */
-  readonly when: (settings: SettingValues, config: MappedConfig) => boolean;
+  readonly appliesIf: (settings: SettingValues, config: MappedConfig) => boolean;
 }
 
 const ERRORS: Readonly<Record<WarnedError, { readonly side: "writes" | "searches"; readonly phrase: string }>> = {
@@ -49,7 +49,9 @@ export function selectWarnings(
   settings: SettingValues,
   config: MappedConfig,
 ): readonly CellWarning[] {
-  return rules.flatMap(({ when, ...warning }) => (when(settings, config) ? [withFrozenLeaders(warning, config)] : []));
+  return rules.flatMap(({ appliesIf, ...warning }) =>
+    appliesIf(settings, config) ? [withFrozenLeaders(warning, config)] : [],
+  );
 }
 
 export function concernsSearches({ error }: CellWarning): boolean {

@@ -136,7 +136,7 @@ export interface PresetEntry {
 
 /** One respect in which a default installation can be less safe than a simulated cluster. */
 export interface RiskyDefault {
-  readonly isSafer: WarningRule["when"];
+  readonly isSafer: WarningRule["appliesIf"];
   /** Completes "a default installation, which …". Absent if another entry's text implies it. */
   readonly text?: string;
   /** The assignments that restore the default. Absent if it is not simulated. */
@@ -150,7 +150,7 @@ export interface Database {
   readonly name: string;
   /** The version that the sources describe. */
   readonly version: string;
-  readonly whoWrites: WriteTopology;
+  readonly writeTopology: WriteTopology;
   /** The settings that a scenario can have. The templates below apply only where this table does not. */
   readonly settings: SettingTable;
   readonly write?: TemplatesByQuorum;

@@ -9,7 +9,7 @@ const ETCD_DEFAULT_IS_STRONGER: SettingTemplate = {
 export const ETCD: Database = {
   name: "etcd",
   version: "3.5 and later",
-  whoWrites: "leader",
+  writeTopology: "leader",
   settings: ETCD_SETTINGS,
   write: {
     majority: { how: "Nothing to set: a write waits until a majority has it on disk." },

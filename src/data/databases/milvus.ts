@@ -3,7 +3,7 @@ import { type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databas
 export const MILVUS: Database = {
   name: "Milvus",
   version: "3.0",
-  whoWrites: "log",
+  writeTopology: "log",
   settings: { groups: [], notSimulated: {} },
   write: { other: { none: "Writes go to a shared log. Replicas hold the data in memory for searching." } },
   read: {

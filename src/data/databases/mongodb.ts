@@ -9,7 +9,7 @@ const CAUSAL_SESSION: SettingTemplate = {
 export const MONGODB: Database = {
   name: "MongoDB",
   version: "8.0 and later",
-  whoWrites: "leader",
+  writeTopology: "leader",
   settings: MONGODB_SETTINGS,
   read: {
     session: CAUSAL_SESSION,

@@ -2,16 +2,16 @@ import { seconds } from "../../base/units.ts";
 import { minimumInSync } from "../../model/protocol/config/effectiveConfig.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
-import { CHECKED_BEFOREHAND, OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
+import { ACTIVE_SHARDS_CAVEAT, OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
 
-const WAITS_FOR_EVERY_COPY: Pick<WarningRule, "when" | "error" | "source"> = {
-  when: (_, { cluster }) => cluster.replicaCount > 1 && minimumInSync(cluster) === cluster.replicaCount,
+const WAITS_FOR_EVERY_COPY: Pick<WarningRule, "appliesIf" | "error" | "source"> = {
+  appliesIf: (_, { cluster }) => cluster.replicaCount > 1 && minimumInSync(cluster) === cluster.replicaCount,
   error: "time",
   source: "test/real/recordings/opensearch-all-active-rest.json",
 };
 
 const RESTARTS_TOO_SOON: Omit<WarningRule, "error"> = {
-  when: (_, { cluster }) => cluster.replicaCount > 1,
+  appliesIf: (_, { cluster }) => cluster.replicaCount > 1,
   failures: ["rolling-restart"],
   text: "OpenSearch’s Helm chart can stop the last current copy. Wait for green between restarts.",
   source: "https://github.com/opensearch-project/helm-charts/issues/402",
@@ -20,7 +20,7 @@ const RESTARTS_TOO_SOON: Omit<WarningRule, "error"> = {
 export const OPENSEARCH: Database = {
   name: "OpenSearch and Elasticsearch",
   version: "3 of OpenSearch and 9 of Elasticsearch",
-  whoWrites: "leader",
+  writeTopology: "leader",
   settings: OPENSEARCH_SETTINGS,
   read: {
     session: { set: "refresh=wait_for", note: "Set this on the write, which then returns once it is searchable." },
@@ -78,7 +78,7 @@ export const OPENSEARCH: Database = {
   ],
   traps: [
     "A write is not searchable until the next refresh, whatever W is. By default an index is refreshed every second, but only if it was searched in the last 30 seconds.",
-    `wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many must be active. ${CHECKED_BEFOREHAND.text}`,
+    `wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many must be active. ${ACTIVE_SHARDS_CAVEAT.text}`,
     "With OpenSearch’s segment replication, refresh=wait_for guarantees only that the primary shows the write.",
   ],
   presets: [

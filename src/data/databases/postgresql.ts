@@ -65,7 +65,7 @@ function canZoneLeaveOneReplica({ cluster: { replicaCount, regions }, shards }: 
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
     // In strict mode, a successor acknowledges writes only if it has a standby of its own.
-    when: (settings, { cluster }) => cluster.replicaCount > (settings.synchronous_mode_strict === true ? 2 : 1),
+    appliesIf: (settings, { cluster }) => cluster.replicaCount > (settings.synchronous_mode_strict === true ? 2 : 1),
     failures: ["leader-pause"],
     error: "loss",
     server: "Patroni 3.0.2",
@@ -73,22 +73,26 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: "test/real/recordings/patroni-defaults.json",
   },
   {
-    when: (settings, { cluster }) =>
+    appliesIf: (settings, { cluster }) =>
       cluster.replicaCount > 1 && Number(settings.maximum_lag_on_failover) < TINY_LAG_BYTES,
     failures: ["leader-crash", "leader-pause", "leader-isolated", "follower-then-leader", "zone-outage", "disk-loss"],
     error: "recovery",
     text: "A tiny maximum_lag_on_failover can prevent a real failover, because even a synchronous standby can lack some internal log.",
     source: "https://github.com/patroni/patroni/issues/3703",
   },
-  { ...EXHAUSTED_CONNECTIONS, when: (settings) => settings.synchronous_mode === true, failures: ["follower-pause"] },
   {
     ...EXHAUSTED_CONNECTIONS,
-    when: (settings, { cluster }) => settings.synchronous_mode_strict === true && cluster.replicaCount === 2,
+    appliesIf: (settings) => settings.synchronous_mode === true,
+    failures: ["follower-pause"],
+  },
+  {
+    ...EXHAUSTED_CONNECTIONS,
+    appliesIf: (settings, { cluster }) => settings.synchronous_mode_strict === true && cluster.replicaCount === 2,
     failures: ["leader-crash", "leader-pause", "leader-isolated", "disk-loss"],
   },
   {
     ...EXHAUSTED_CONNECTIONS,
-    when: (settings, config) => settings.synchronous_mode_strict === true && canZoneLeaveOneReplica(config),
+    appliesIf: (settings, config) => settings.synchronous_mode_strict === true && canZoneLeaveOneReplica(config),
     failures: ["zone-outage"],
   },
 ];
@@ -96,7 +100,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
 export const POSTGRESQL: Database = {
   name: "PostgreSQL with pgvector",
   version: "18 and 19",
-  whoWrites: "leader",
+  writeTopology: "leader",
   settings: PATRONI_SETTINGS,
   write: { one: "synchronous_standby_names = ''", other: "synchronous_standby_names = 'ANY {others} (*)'" },
   read: {

@@ -1,6 +1,6 @@
 /** The presets of all databases, for menus and for `cluster.preset`. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import {
   type Database,
   PRESET_NAMES,
@@ -42,7 +42,7 @@ export const DATABASES_WITHOUT_PRESET: readonly { readonly title: string; readon
 
 export function presetNamed(name: PresetName | PresetAlias): Preset {
   const isNamed = (preset: Preset): boolean => preset.name === name || preset.alias?.toLowerCase() === name;
-  return present(PRESETS.find(isNamed), `preset ${name}`);
+  return assertDefined(PRESETS.find(isNamed), `preset ${name}`);
 }
 
 /** The preset of the same database that these settings select, such as synchronous Patroni. */

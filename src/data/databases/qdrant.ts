@@ -9,16 +9,16 @@ const SERVER = "Qdrant 1.18.3";
 const SOURCE_TREE = "https://github.com/qdrant/qdrant/blob/v1.18.3";
 const UPDATE_SOURCE = `${SOURCE_TREE}/lib/collection/src/shards/replica_set/update.rs`;
 
-const acknowledgesAlone: WarningRule["when"] = (_, { cluster }) => mayDropAllFollowers(cluster);
+const acknowledgesAlone: WarningRule["appliesIf"] = (_, { cluster }) => mayDropAllFollowers(cluster);
 
 /** With a third replica, a returning node's writes also reach one that is up to date. */
-const oneOfTwoAcknowledges: WarningRule["when"] = (settings, config) =>
+const oneOfTwoAcknowledges: WarningRule["appliesIf"] = (settings, config) =>
   acknowledgesAlone(settings, config) && config.cluster.replicaCount === 2;
 
-const needsEveryReplica: WarningRule["when"] = (settings, { cluster }) =>
+const needsEveryReplica: WarningRule["appliesIf"] = (settings, { cluster }) =>
   cluster.replicaCount > 1 && settings.write_consistency_factor === cluster.replicaCount;
 
-const isAdvised: WarningRule["when"] = (settings, { cluster }) =>
+const isAdvised: WarningRule["appliesIf"] = (settings, { cluster }) =>
   cluster.replicaCount === 3 && settings.write_consistency_factor === 2;
 
 /** In every recording of these, three copies with a factor of 2 agreed again. No other factor above 1 was recorded. */
@@ -47,7 +47,7 @@ const EARLY_READINESS = {
 
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
-    when: acknowledgesAlone,
+    appliesIf: acknowledgesAlone,
     failures: ["leader-isolated"],
     error: "time",
     server: SERVER,
@@ -56,16 +56,16 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   },
   {
     ...REFUSED_WRITES,
-    when: (settings) => Number(settings.write_consistency_factor) > 1,
+    appliesIf: (settings) => Number(settings.write_consistency_factor) > 1,
     failures: FAILURE_IDS.filter((id) => !REPAIRED_FAILURES.includes(id)),
   },
   {
     ...REFUSED_WRITES,
-    when: (settings, config) => Number(settings.write_consistency_factor) > 1 && !isAdvised(settings, config),
+    appliesIf: (settings, config) => Number(settings.write_consistency_factor) > 1 && !isAdvised(settings, config),
     failures: REPAIRED_FAILURES,
   },
   {
-    when: isAdvised,
+    appliesIf: isAdvised,
     failures: ["leader-isolated"],
     error: "answers",
     server: SERVER,
@@ -73,7 +73,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: UPDATE_SOURCE,
   },
   {
-    when: acknowledgesAlone,
+    appliesIf: acknowledgesAlone,
     failures: ["leader-isolated"],
     error: "agreement",
     server: SERVER,
@@ -81,7 +81,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: UPDATE_SOURCE,
   },
   {
-    when: acknowledgesAlone,
+    appliesIf: acknowledgesAlone,
     failures: ["leader-isolated"],
     error: "answers",
     server: SERVER,
@@ -89,7 +89,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: "test/real/recordings/qdrant-long-isolation.json",
   },
   {
-    when: oneOfTwoAcknowledges,
+    appliesIf: oneOfTwoAcknowledges,
     failures: ["follower-then-leader"],
     error: "loss",
     server: SERVER,
@@ -98,29 +98,29 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   },
   {
     ...EARLY_READINESS,
-    when: (settings, config) => config.cluster.replicaCount > 1 && !needsEveryReplica(settings, config),
+    appliesIf: (settings, config) => config.cluster.replicaCount > 1 && !needsEveryReplica(settings, config),
     error: "answers",
     text: `In ${SERVER}, a restarted node can report that it is ready while its answers are still stale.`,
   },
   {
     ...EARLY_READINESS,
     // Only runs with several shards lost writes, but nodes with one shard were also ready while stale.
-    when: oneOfTwoAcknowledges,
+    appliesIf: oneOfTwoAcknowledges,
     error: "loss",
     text: `In ${SERVER}, stopping the next node as soon as the previous one is ready can lose acknowledged writes.`,
   },
   {
     ...EARLY_READINESS,
     // This withdraws a figure, and with one shard the replicas agreed again after every recorded rolling restart.
-    when: (settings, config) => oneOfTwoAcknowledges(settings, config) && (config.shards?.count ?? 1) > 1,
+    appliesIf: (settings, config) => oneOfTwoAcknowledges(settings, config) && (config.shards?.count ?? 1) > 1,
     error: "agreement",
     text: `In ${SERVER}, the copies of a shard can still differ after a rolling restart that waits only for readiness.`,
   },
-  { ...WIPED_NODE_CASE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
-  { ...WIPED_NODE_CASE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
+  { ...WIPED_NODE_CASE, appliesIf: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
+  { ...WIPED_NODE_CASE, appliesIf: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
   {
     ...WIPED_NODE_CASE,
-    when: needsEveryReplica,
+    appliesIf: needsEveryReplica,
     error: "recovery",
     text: `In ${SERVER}, writes that need every replica fail until you replace the emptied node.`,
   },
@@ -129,7 +129,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
 export const QDRANT: Database = {
   name: "Qdrant",
   version: "1.0 and later",
-  whoWrites: "anybody",
+  writeTopology: "anybody",
   settings: QDRANT_SETTINGS,
   disk: {
     none: "By default a write is acknowledged up to 5 s before it is on disk, however many replicas it waits for.",

@@ -7,7 +7,7 @@ const REPLICATION_DOCS = "https://redis.io/docs/latest/operate/oss_and_stack/man
 export const REDIS: Database = {
   name: "Redis",
   version: "7.2 and later",
-  whoWrites: "leader",
+  writeTopology: "leader",
   settings: REDIS_SETTINGS,
   write: { other: "WAITAOF 1 {others} 5000" },
   disk: {
@@ -36,14 +36,14 @@ export const REDIS: Database = {
   },
   cellWarnings: [
     {
-      when: (settings) => Number(settings["min-replicas-to-write"]) > 0,
+      appliesIf: (settings) => Number(settings["min-replicas-to-write"]) > 0,
       failures: ["follower-then-leader", "rolling-restart", "leader-restart"],
       error: "time",
       text: "With min-replicas-to-write, real writes can stop for 5 s longer, while a replica waits for a full copy (repl-diskless-sync-delay).",
       source: "test/real/recordings/redis-min-replicas.json",
     },
     {
-      when: (settings) => settings.appendonly === "no",
+      appliesIf: (settings) => settings.appendonly === "no",
       failures: ["leader-restart"],
       error: "loss",
       text: "With appendonly no and no snapshots, a real master restarts empty and erases all data on its replicas, whereas the simulated one keeps a snapshot.",

@@ -24,7 +24,7 @@ const SOURCE_TREE = "https://github.com/weaviate/weaviate/blob/v1.39.0";
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
     // The node must stop without a shutdown, and return with its disk.
-    when: () => true,
+    appliesIf: () => true,
     failures: ["leader-crash", "leader-restart", "follower-then-leader", "zone-outage"],
     error: "answers",
     server: SERVER,
@@ -32,7 +32,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: `${SOURCE_TREE}/adapters/repos/db/shard_write_batch_objects.go`,
   },
   {
-    when: (_, { cluster }) => cluster.replicaCount > 1,
+    appliesIf: (_, { cluster }) => cluster.replicaCount > 1,
     failures: ["leader-isolated"],
     error: "answers",
     server: SERVER,
@@ -41,7 +41,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   },
   {
     // In these clusters, simulated writes wait for the node that restarts, because its copy or its vote is needed.
-    when: (_, config) => {
+    appliesIf: (_, config) => {
       const { replicaCount, writeQuorum } = config.cluster;
       return replicaCount > 1 && (writeQuorum === replicaCount || memberCount(config) === 2);
     },
@@ -52,7 +52,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: "test/real/recordings/weaviate-two-nodes-restart.json",
   },
   {
-    when: (settings, config) => settings.RAFT_BOOTSTRAP_EXPECT === 1 && memberCount(config) > 1,
+    appliesIf: (settings, config) => settings.RAFT_BOOTSTRAP_EXPECT === 1 && memberCount(config) > 1,
     failures: ["disk-loss"],
     error: "recovery",
     text: "A real cluster may not recover by itself if its only voter loses the Raft log.",
@@ -63,7 +63,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
 export const WEAVIATE: Database = {
   name: "Weaviate",
   version: "1.28 and later",
-  whoWrites: "anybody",
+  writeTopology: "anybody",
   settings: WEAVIATE_SETTINGS,
   disk: {
     none: "By default a write is acknowledged up to a minute before it is on disk, at every level.",

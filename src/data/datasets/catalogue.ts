@@ -12,7 +12,7 @@
 export interface CatalogueSection {
   readonly category: string;
   /** Fallback image for a user-written product in this category that resembles no existing product. */
-  readonly picture: string;
+  readonly image: string;
   /** One product per line, fields separated by bars. */
   readonly products: string;
 }
@@ -21,7 +21,7 @@ export interface CatalogueSection {
 export const catalogue: readonly CatalogueSection[] = [
   {
     category: "Running shoes",
-    picture: "trailShoe",
+    image: "trailShoe",
     products: `
 Larch waterproof trail shoe | Grippy running shoe with a sealed membrane for wet hill paths | 129.90 | softer heel collar | sealedShoe
 Bramble trail running shoe | Deep lugs bite into mud and loose stone on steep descents | 119.00 | sharper lugs | trailShoe
@@ -47,7 +47,7 @@ Quicklace triathlon shoe | Drains water, slips on wet feet and runs sockless | 1
   },
   {
     category: "Hiking boots",
-    picture: "hikingBoot",
+    image: "hikingBoot",
     products: `
 Stonecrop leather hiking boot | Full-grain leather and a stiff sole for rocky mountain trails | 189.90 | thicker leather | hikingBoot
 Dew Hollow waterproof boot | Light hiking boot with a breathable waterproof lining | 149.90 | new lacing hooks | hikingBoot
@@ -73,7 +73,7 @@ Cork comfort insole | Moulded cork footbed that eases aching heels on long hikes
   },
   {
     category: "Jackets",
-    picture: "shellJacket",
+    image: "shellJacket",
     products: `
 Cloudburst rain jacket | Three-layer waterproof shell with taped seams for heavy rain | 229.00 | two-way zip | shellJacket
 Drizzle packable rain jacket | Folds into its own pocket, weighs as much as an apple | 89.90 | softer hood | packedJacket
@@ -99,7 +99,7 @@ Sunshade hooded shirt jacket | Airy layer that blocks ultraviolet light on brigh
   },
   {
     category: "Clothing",
-    picture: "shirt",
+    image: "shirt",
     products: `
 Merino long-sleeve base layer | Fine wool next to the skin, warm and slow to smell | 79.90 | flatter seams | longShirt
 Merino running T-shirt | Thin wool shirt that dries between two runs | 59.90 | longer back | shirt
@@ -125,7 +125,7 @@ Leather belt, oak tanned | Plain belt with a brass buckle that will outlive the 
   },
   {
     category: "Tents",
-    picture: "tent",
+    image: "tent",
     products: `
 Wren one-person tent | Solo backpacking tent, just over a kilo with pegs | 249.00 | lighter pegs | tent
 Robin two-person tent | Freestanding dome with two doors and two porches | 289.00 | taller porch | tent
@@ -151,7 +151,7 @@ Kids play tipi | Cotton wigwam with wooden poles for garden and nursery | 84.90 
   },
   {
     category: "Sleeping bags",
-    picture: "sleepingBag",
+    image: "sleepingBag",
     products: `
 Dormouse summer sleeping bag | Thin synthetic bag for warm nights, packs to a loaf | 59.90 | softer hood | sleepingBag
 Hedgehog 3-season sleeping bag | Down bag good to freezing, with a baffle behind the zip | 229.00 | snag-free zip | sleepingBag
@@ -177,7 +177,7 @@ Compression stuff sack | Four straps squeeze a sleeping bag to half its volume |
   },
   {
     category: "Backpacks",
-    picture: "backpack",
+    image: "backpack",
     products: `
 Highroad 65 trekking backpack | Adjustable back and a broad hip belt for loads of twenty kilos | 219.00 | softer hip belt | backpack
 Daytrip 20 hiking backpack | Ventilated mesh back, rain cover and two bottle pockets | 89.90 | bigger bottle pockets | backpack
@@ -203,7 +203,7 @@ Foldable market rucksack | Shopping bag with shoulder straps that folds into a p
   },
   {
     category: "Lighting",
-    picture: "lantern",
+    image: "lantern",
     products: `
 Owl 400 head torch | Rechargeable headlamp with red light and a reading mode | 49.90 | brighter beam | headTorch
 Nightjar running head torch | Bounce-free headlamp with a rear light for night runs | 79.90 | brighter rear light | headTorch
@@ -229,7 +229,7 @@ Signal beacon with whistle | Flashing emergency strobe for sea and mountains | 3
   },
   {
     category: "Camp kitchen",
-    picture: "pot",
+    image: "pot",
     products: `
 Spark folding gas stove | Screw-on camping stove of ninety grams boils a litre in minutes | 39.90 | wider pot supports | gasStove
 Two-burner camping stove | Gas cooker with windshields for a hungry family | 119.00 | stronger hinges | twoBurnerStove
@@ -255,7 +255,7 @@ Oat and cherry energy bars, 12 | Chewy snack for the trail, no added sugar | 21.
   },
   {
     category: "Coffee and tea",
-    picture: "mug",
+    image: "mug",
     products: `
 Hand coffee grinder | Steel conical burrs and a folding crank, espresso to filter | 89.00 | finer adjustment | handGrinder
 Electric burr coffee grinder | Forty grind settings and a timer for beans by the cup | 149.00 | quieter motor | electricGrinder
@@ -281,7 +281,7 @@ Insulated coffee cup to go | Leakproof lid, fits under the machine and in a bott
   },
   {
     category: "Kitchen",
-    picture: "pan",
+    image: "pan",
     products: `
 Chef's knife 20 cm | Forged kitchen knife, hard steel and a walnut handle | 94.90 | sharper edge | knife
 Serrated bread knife | Long toothed blade for crust without crumbs | 49.90 | longer teeth | knife
@@ -307,7 +307,7 @@ Cotton apron | Canvas apron with a deep pocket and crossed straps | 28.90 | long
   },
   {
     category: "Headphones and audio",
-    picture: "headphones",
+    image: "headphones",
     products: `
 Quiet Room wireless headphones | Over-ear headphones with active noise cancelling, forty hours | 249.00 | longer battery life | headphones
 Commuter on-ear headphones | Folding wireless headphones with soft leatherette pads | 89.90 | softer pads | headphones
@@ -333,7 +333,7 @@ Headphone stand, ash | Bent wooden arch that keeps the cable tidy | 29.00 | cabl
   },
   {
     category: "Bikes",
-    picture: "bike",
+    image: "bike",
     products: `
 Lindenhof city bike | Upright bicycle with seven gears, basket and dynamo lamp | 649.00 | eighth gear | bike
 Towline touring bike | Steel frame, rack and mudguards for trips across countries | 1299.00 | stronger rack | bike
@@ -359,7 +359,7 @@ Chain oil, biodegradable | Keeps a bicycle chain quiet in rain and dust | 9.90 |
   },
   {
     category: "Books and maps",
-    picture: "book",
+    image: "book",
     products: `
 Hut to hut across the Alps | Forty hiking tours with overnight stays, maps and profiles | 29.90 | five more tours | book
 Hiking map of the high valleys | Waterproof trail map, scale one to twenty-five thousand | 14.90 | revised edition | map
@@ -385,7 +385,7 @@ Trip journal, dotted | Stone-paper notebook that can be written on in rain | 16.
   },
   {
     category: "Climbing",
-    picture: "carabiner",
+    image: "carabiner",
     products: `
 Dry-treated climbing rope 60 m | Single rope, nine and a half millimetres, sheds water | 199.00 | lighter core | rope
 Gym climbing rope 40 m | Sturdy sheath for indoor walls and many falls | 109.00 | middle mark | rope
@@ -411,7 +411,7 @@ Sling 120 cm | Sewn loop for anchors and spikes of rock | 9.50 | stronger seam |
   },
   {
     category: "Garden",
-    picture: "flowerpot",
+    image: "flowerpot",
     products: `
 Bypass pruning shears | Hand secateurs with a clean cut for roses and fruit trees | 34.90 | sharper blade | secateurs
 Hedge shears | Wavy blades and long handles for box and beech hedges | 44.90 | longer handles | hedgeShears

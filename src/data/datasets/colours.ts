@@ -3,7 +3,7 @@
  * centred OKLab coordinates plus one constant component, so that after normalisation the angle between two embeddings
  * grows with the colour distance.
  */
-import { assert, present } from "../../base/assert.ts";
+import { assert, assertDefined } from "../../base/assert.ts";
 import type { DatasetContent, DatasetItem, ItemVariant } from "../../model/protocol/dataset.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
 import { type EmbeddingResult, tryNormalize } from "../embeddings/embedding.ts";
@@ -50,7 +50,7 @@ const namedColours: ReadonlyMap<string, string> = new Map(
     .split(/,\s*/)
     .map((entry) => {
       const [name, digits] = entry.split(" ");
-      return [present(name, "a colour's name"), `#${present(digits, "a colour's digits")}`];
+      return [assertDefined(name, "a colour's name"), `#${assertDefined(digits, "a colour's digits")}`];
     }),
 );
 
@@ -151,7 +151,7 @@ function truncate(text: string): string {
 function vectorOf(colour: Oklab): Float32Array {
   const { lightness, a, b } = centre;
   const vector = tryNormalize([colour.lightness - lightness, colour.a - a, colour.b - b, colourConstant]);
-  return present(vector, "the vector of a colour");
+  return assertDefined(vector, "the vector of a colour");
 }
 
 function oklabOfHex(hex: string): Oklab {

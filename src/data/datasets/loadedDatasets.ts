@@ -69,13 +69,13 @@ function toDataset({ data, ids, texts, vectors }: LoadedTable): DatasetContent {
   };
 }
 
-const datasetsByDigest = new Map<HashText, { readonly partial: DatasetContent; readonly whole: DatasetContent }>();
+const datasetsByDigest = new Map<HashText, { readonly partial: DatasetContent; readonly complete: DatasetContent }>();
 
 /** Makes loaded vectors available in this thread. If they are already here, the existing dataset stays. */
 export function registerLoadedTable(table: LoadedTable): void {
   if (datasetsByDigest.has(table.data.digest)) return;
   const partial = toDataset(table);
-  datasetsByDigest.set(table.data.digest, { partial, whole: { ...partial, initialCount: table.ids.length } });
+  datasetsByDigest.set(table.data.digest, { partial, complete: { ...partial, initialCount: table.ids.length } });
 }
 
 /** True when this thread has the dataset. Built-in datasets are always there. */
@@ -90,7 +90,7 @@ export function isDatasetInMemory(name: DatasetName): boolean {
 export function getLoadedDataset(data: ImportedDataset): DatasetContent {
   const content = datasetsByDigest.get(data.digest);
   if (content === undefined) throw new MissingDataError(describeMissingData(data));
-  return findTextEmbedder(data) === undefined ? content.partial : content.whole;
+  return findTextEmbedder(data) === undefined ? content.partial : content.complete;
 }
 
 /** The loaded vectors as a new table that can be sent to another thread. */

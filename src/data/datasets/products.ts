@@ -3,7 +3,7 @@
  * lower price, and a new edition. They differ by a few words, so an update moves the embedding a little, as in a real
  * shop.
  */
-import { assert, present } from "../../base/assert.ts";
+import { assert, assertDefined } from "../../base/assert.ts";
 import type { DatasetContent, DatasetItem, ItemVariant } from "../../model/protocol/dataset.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
 import { embedWeighted, lexicalDimension, type WordFeatureCache, weighWords } from "../embeddings/lexicalEmbedder.ts";
@@ -62,7 +62,7 @@ function createSemanticEmbedder(): Embedder {
   const memory: WordFeatureCache = new Map();
   return ({ name, description, category }, position) => {
     const words = weighWords(weightedProductTexts(name, description, category));
-    return buildHybridEmbedding(present(meanings[position], "what a product means"), words, memory);
+    return buildHybridEmbedding(assertDefined(meanings[position], "what a product means"), words, memory);
   };
 }
 
@@ -96,7 +96,7 @@ export function catalogueTexts(): readonly ProductPayload[] {
 /** For each department, the name of each product's drawing by the product's name. Drawings are no part of a run. */
 export function productPictures(): ReadonlyMap<string, ReadonlyMap<string, string>> {
   const imagesByName = (section: CatalogueSection) =>
-    new Map(readSection(section).map(({ payload, picture }) => [payload.name, picture]));
+    new Map(readSection(section).map(({ payload, image }) => [payload.name, image]));
   return new Map(catalogue.map((section) => [section.category, imagesByName(section)]));
 }
 
@@ -104,7 +104,7 @@ export function productPictures(): ReadonlyMap<string, ReadonlyMap<string, strin
 interface Product {
   readonly payload: ProductPayload;
   readonly improvement: string;
-  readonly picture: string;
+  readonly image: string;
 }
 
 function readSection({ category, products }: CatalogueSection): Product[] {
@@ -115,17 +115,17 @@ function readSection({ category, products }: CatalogueSection): Product[] {
 }
 
 function readProduct(line: string, category: string): Product {
-  const [name, description, price, improvement, picture, ...extraFields] = line.split(" | ");
+  const [name, description, price, improvement, image, ...extraFields] = line.split(" | ");
   const hasAllFields =
     name !== undefined && description !== undefined && price !== undefined && improvement !== undefined;
-  const endsWithImage = picture !== undefined && extraFields.length === 0;
+  const endsWithImage = image !== undefined && extraFields.length === 0;
   assert(hasAllFields && endsWithImage && /^\d+\.\d\d$/.test(price), `not a line of the catalogue: ${line}`);
   const priceCents = Number(price.replace(".", ""));
-  return { payload: { kind: "product", name, description, category, priceCents }, improvement, picture };
+  return { payload: { kind: "product", name, description, category, priceCents }, improvement, image };
 }
 
 function productItem({ payload, improvement }: Product, position: number, embed: Embedder): DatasetItem {
-  const percent = present(reductions[position % reductions.length], "a reduction");
+  const percent = assertDefined(reductions[position % reductions.length], "a reduction");
   const discountedPayload = {
     ...payload,
     description: `${payload.description}. Now reduced by ${percent} %`,
@@ -146,7 +146,7 @@ function draftOf(payload: ProductPayload, embedding: Float32Array | undefined): 
   return {
     text: `${payload.name}. ${payload.description}.`,
     payload,
-    embedding: present(embedding, `an embedding for product ${payload.name}`),
+    embedding: assertDefined(embedding, `an embedding for product ${payload.name}`),
   };
 }
 

@@ -4,7 +4,7 @@ import type { ImportedDataset } from "../../model/protocol/dataset.ts";
 import { digestOfBytes, digestOfTable } from "../datasets/digests.ts";
 import { readVectors } from "../readers/readVectors.ts";
 import { formatReadProblem, type VectorReadOptions } from "../readers/vectorTable.ts";
-import { choicesIn } from "./fileChoices.ts";
+import { pickFileChoices } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type DataFileResult } from "./fileReading.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
@@ -16,19 +16,20 @@ function listLegacyRules({ encoding }: VectorReadOptions): readonly VectorReadOp
     : [{ isLatin1: true }, ...models.flatMap((rules) => [rules, { ...rules, isLatin1: true }])];
 }
 
-/** Reads a vector file. If the result does not match the digest `wanted` by a saved run, tries the legacy rules. */
+/** Reads a vector file. If the result does not match `expectedDigest` by a saved run, tries the legacy rules. */
 export async function readDataFile(
   name: string,
   bytes: Uint8Array,
-  { wanted, ...choices }: VectorReadOptions & DataFileOptions,
+  { expectedDigest, ...choices }: VectorReadOptions & DataFileOptions,
 ): Promise<DataFileResult> {
   if (isSavedVectorFile(bytes)) return readSavedVectors(name, bytes, choices.onProgress);
   const currentResult = await readTable(name, bytes, choices);
-  if (wanted === undefined || (currentResult.ok && currentResult.table.data.digest === wanted)) return currentResult;
+  if (expectedDigest === undefined || (currentResult.ok && currentResult.table.data.digest === expectedDigest))
+    return currentResult;
   let result = currentResult;
   for (const rules of listLegacyRules(choices)) {
     const legacyResult = await readTable(name, bytes, { ...choices, ...rules });
-    if (legacyResult.ok && legacyResult.table.data.digest === wanted) return legacyResult;
+    if (legacyResult.ok && legacyResult.table.data.digest === expectedDigest) return legacyResult;
     if (legacyResult.ok && !result.ok) result = legacyResult;
   }
   return result;
@@ -51,14 +52,14 @@ async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOpt
     fileDigest: digestOfBytes(bytes),
     rows: ids.length,
     dimension,
-    ...choicesIn(choices),
+    ...pickFileChoices(choices),
   };
-  const { taken, columns, notes, doubt } = readResult;
+  const { columnSummary, columns, notes, doubt } = readResult;
   return {
     ok: true,
     table: { data, ...content },
     norms,
-    ...(taken === undefined ? {} : { taken }),
+    ...(columnSummary === undefined ? {} : { columnSummary }),
     ...(columns === undefined ? {} : { columns }),
     ...(notes === undefined ? {} : { notes }),
     ...(doubt === undefined ? {} : { doubt }),

@@ -1,7 +1,7 @@
 import type { FileChoices } from "../../model/protocol/dataset.ts";
 
 /** The import options without undefined fields, so that equal options serialise identically. */
-export function choicesIn(source: FileChoices): FileChoices {
+export function pickFileChoices(source: FileChoices): FileChoices {
   const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = source;
   const { textColumn, embedder, queryEmbedder } = source;
   return {

@@ -17,7 +17,7 @@ export type DataFileResult =
       readonly table: LoadedTable;
       readonly norms: Float64Array;
       /** One line on the columns that hold the ids, texts and vectors. */
-      readonly taken?: string;
+      readonly columnSummary?: string;
       readonly columns?: readonly string[];
       /** Sentences on guesses about the file, and on parts that were omitted. */
       readonly notes?: readonly string[];
@@ -27,9 +27,9 @@ export type DataFileResult =
 
 export type ImportResult = DataFileResult | { readonly ok: true; readonly textFile: TextFile };
 
-/** The user's import options. `wanted` is the digest of the data that a saved run needs. */
+/** The user's import options. `expectedDigest` is the digest of the data that a saved run needs. */
 export interface DataFileOptions extends FileChoices {
-  readonly wanted?: HashText | undefined;
+  readonly expectedDigest?: HashText | undefined;
   /** What to read from the file, where the other options leave that open. */
   readonly content?: "texts" | "vectors" | undefined;
 }

@@ -6,7 +6,7 @@ import type { VectorReadOptions } from "../readers/vectorTable.ts";
 import { hasWords } from "../texts/textEmbedder.ts";
 import { toTextFile } from "../texts/textFile.ts";
 import { readDataFile } from "./dataFile.ts";
-import { choicesIn } from "./fileChoices.ts";
+import { pickFileChoices } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type ImportResult } from "./fileReading.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
@@ -14,10 +14,10 @@ type ImportOptions = VectorReadOptions & DataFileOptions;
 
 /** Undefined if the options leave it to the file's content. */
 function findRequestedContent(options: ImportOptions): DataFileOptions["content"] {
-  const { content, embedder, vectorColumns, queryEmbedder, wanted, textColumn } = options;
+  const { content, embedder, vectorColumns, queryEmbedder, expectedDigest, textColumn } = options;
   if (content !== undefined) return content;
   if (embedder !== undefined) return "texts";
-  if ((vectorColumns ?? queryEmbedder ?? wanted) !== undefined) return "vectors";
+  if ((vectorColumns ?? queryEmbedder ?? expectedDigest) !== undefined) return "vectors";
   return textColumn === undefined ? undefined : "texts";
 }
 
@@ -28,7 +28,7 @@ async function readTextFile(name: string, bytes: Uint8Array, options: ImportOpti
   if (!readResult.ok) return readResult;
   const { ok, textColumn, ...table } = readResult;
   const file = { file: baseName(name), bytes: bytes.length, fileDigest: digestOfBytes(bytes) };
-  return { ok, textFile: { ...table, source: { ...file, ...choicesIn({ ...choices, textColumn }) } } };
+  return { ok, textFile: { ...table, source: { ...file, ...pickFileChoices({ ...choices, textColumn }) } } };
 }
 
 /** A file that was saved with vectors keeps them, unless the options ask for its texts or for another embedder. */

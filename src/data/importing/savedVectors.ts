@@ -133,6 +133,6 @@ export function readSavedVectors(
     ok: true,
     table: { data, ...content },
     norms: Float64Array.from(rows, ({ norm }) => norm),
-    taken: `The file was saved with vectors${origin}, so all its rows are read as they are.`,
+    columnSummary: `The file was saved with vectors${origin}, so all its rows are read as they are.`,
   };
 }

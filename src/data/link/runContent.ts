@@ -21,17 +21,17 @@ export interface SavedBranch {
 /** A whole run as a link, file or autosave holds it. */
 export interface RunContent {
   readonly inputs: RunInputs;
-  readonly place: RunMoment;
+  readonly moment: RunMoment;
   /** Autosaves only: the furthest time that the run had reached, if the user had rewound. */
-  readonly reached?: Micros | undefined;
+  readonly furthestAt?: Micros | undefined;
   /** Virtual seconds per real second. */
   readonly speed: number;
-  readonly playing: boolean;
+  readonly isPlaying: boolean;
   /** The built-in scenario that the run began with. */
   readonly lesson: string | undefined;
   readonly panel: string | undefined;
   /** The open view. Undefined for the cluster. */
-  readonly picture: string | undefined;
+  readonly view: string | undefined;
   readonly selected?: SavedSelection | undefined;
   /** The k of the user's searches. Defaults to the k of the simulated clients. */
   readonly neighbours?: number | undefined;
@@ -39,25 +39,25 @@ export interface RunContent {
   readonly modeSwitch?: ModeSwitch | undefined;
   readonly branches: readonly SavedBranch[];
   /** The scenes and questions of a lesson. Absent for a plain run. */
-  readonly chapter?: LessonDefinition | undefined;
+  readonly lessonDefinition?: LessonDefinition | undefined;
   /** The run's puzzle. Commands that are not marked as scripted count as the player's moves. */
   readonly puzzle?: Puzzle | undefined;
   /** The point at which the lesson was left. Absent: it starts from the beginning. */
   readonly scene?: SavedLessonProgress | undefined;
   /** The lesson that the user left to open this run, and where to resume it. */
-  readonly within?: { readonly lesson: string; readonly scene: SavedLessonProgress } | undefined;
+  readonly parentLesson?: { readonly lesson: string; readonly scene: SavedLessonProgress } | undefined;
 }
 
 /** The run of `inputs` paused at `at`, without branches, and with nothing open on the page. */
 export function createPausedRunContent(inputs: RunInputs, at: Micros, speed = 1): RunContent {
   return {
     inputs,
-    place: { at, events: undefined, hash: undefined },
+    moment: { at, events: undefined, hash: undefined },
     speed,
-    playing: false,
+    isPlaying: false,
     lesson: undefined,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
   };
@@ -86,5 +86,10 @@ export type LinkErrorKind = "none" | "newer" | "truncated" | "damaged" | "oversi
 
 export type LinkResult =
   | { readonly ok: true; readonly content: RunContent }
-  /** With the fault "data", the link is valid and `wanted` names the vector file that the user must open. */
-  | { readonly ok: false; readonly fault: LinkErrorKind; readonly problem: string; readonly wanted?: RequiredDataset };
+  /** With the fault "data", the link is valid and `missingDataset` names the vector file that the user must open. */
+  | {
+      readonly ok: false;
+      readonly fault: LinkErrorKind;
+      readonly problem: string;
+      readonly missingDataset?: RequiredDataset;
+    };

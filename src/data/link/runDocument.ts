@@ -105,8 +105,8 @@ function invalidRun(problem: string): LinkResult {
 }
 
 /** Converts the error for an inconsistent scenario or for missing vectors. */
-function toLinkError({ problem, wanted }: Extract<ScenarioResult<unknown>, { ok: false }>): LinkResult {
-  return wanted === undefined ? invalidRun(problem) : { ok: false, fault: "data", problem, wanted };
+function toLinkError({ problem, missingDataset }: Extract<ScenarioResult<unknown>, { ok: false }>): LinkResult {
+  return missingDataset === undefined ? invalidRun(problem) : { ok: false, fault: "data", problem, missingDataset };
 }
 
 function configText(inputs: RunInputs): string {
@@ -139,7 +139,11 @@ function decodeScene({ guesses, ...scene }: NonNullable<LinkDocument["scene"]>):
   return { ...scene, guesses: guesses.map((guess) => guess ?? undefined) };
 }
 
-function decodeParentLesson({ lesson, scene, choiceOrder }: NonNullable<LinkDocument["within"]>): RunContent["within"] {
+function decodeParentLesson({
+  lesson,
+  scene,
+  choiceOrder,
+}: NonNullable<LinkDocument["within"]>): RunContent["parentLesson"] {
   const savedProgress = decodeScene(scene);
   const guesses = choiceOrder === undefined ? upgradeGuesses(lesson, savedProgress.guesses) : savedProgress.guesses;
   return { lesson, scene: { ...savedProgress, guesses } };
@@ -157,30 +161,34 @@ function decodePuzzle(savedFields: z.infer<typeof savedPuzzle>): Puzzle | undefi
 
 /** The JSON text of the document for `content`, as a link or an autosave contains it. */
 export function serializeRunDocument(content: RunContent): string {
-  const { inputs, place, speed, playing, lesson, panel, picture, neighbours, branch: name, branches } = content;
-  const { reached, chapter, scene, within, puzzle } = content;
+  const { inputs, moment, speed, isPlaying, lesson, panel, view, neighbours, branch: name, branches } = content;
+  const { furthestAt, lessonDefinition, scene, parentLesson, puzzle } = content;
   const fullDocument: LinkDocument = {
     version: DOCUMENT_VERSION,
     model: inputs.modelVersion,
     run: {
-      ...runToScenario(inputs, { at: place.at, speed }),
-      ...(chapter === undefined ? {} : encodeLesson(chapter, inputs.config.shards !== undefined)),
+      ...runToScenario(inputs, { at: moment.at, speed }),
+      ...(lessonDefinition === undefined ? {} : encodeLesson(lessonDefinition, inputs.config.shards !== undefined)),
     },
-    events: place.events,
-    hash: place.hash,
-    reached: reached === undefined ? undefined : serializeDuration(reached),
+    events: moment.events,
+    hash: moment.hash,
+    reached: furthestAt === undefined ? undefined : serializeDuration(furthestAt),
     speed,
-    playing: playing || undefined,
+    playing: isPlaying || undefined,
     lesson,
     panel,
-    picture,
+    picture: view,
     selected: content.selected,
     neighbours,
     branch: name,
     modeSwitch: content.modeSwitch,
     branches: branches.length === 0 ? undefined : branches.map((entry) => branchDocument(entry, inputs)),
     scene: scene && sceneDocument(scene),
-    within: within && { lesson: within.lesson, scene: sceneDocument(within.scene), choiceOrder: CHOICE_ORDER },
+    within: parentLesson && {
+      lesson: parentLesson.lesson,
+      scene: sceneDocument(parentLesson.scene),
+      choiceOrder: CHOICE_ORDER,
+    },
     puzzle: puzzle && puzzleDocument(puzzle),
   };
   // JSON.stringify omits undefined properties.
@@ -188,8 +196,8 @@ export function serializeRunDocument(content: RunContent): string {
 }
 
 /** True when writing and reading this content gives exactly the same run. */
-export function roundTripsExactly({ inputs, place, speed }: RunContent): boolean {
-  const roundTrip = scenarioToInputs(runToScenario(inputs, { at: place.at, speed }));
+export function roundTripsExactly({ inputs, moment, speed }: RunContent): boolean {
+  const roundTrip = scenarioToInputs(runToScenario(inputs, { at: moment.at, speed }));
   return roundTrip.ok && inputsDigest(roundTrip.value) === inputsDigest(inputs);
 }
 
@@ -247,21 +255,21 @@ function decodeContent(source: LinkDocument): LinkResult {
     ok: true,
     content: {
       inputs: inputs.value,
-      place: position,
-      ...(reached === undefined ? {} : { reached: parseDuration(reached) }),
+      moment: position,
+      ...(reached === undefined ? {} : { furthestAt: parseDuration(reached) }),
       speed,
-      playing,
+      isPlaying: playing,
       lesson,
       panel,
-      picture,
+      view: picture,
       ...(source.selected === undefined ? {} : { selected: source.selected }),
       ...(neighbours === undefined ? {} : { neighbours }),
       branch: source.branch,
       ...decodeModeSwitch(source.modeSwitch),
       branches,
-      ...(definition === undefined ? {} : { chapter: definition }),
+      ...(definition === undefined ? {} : { lessonDefinition: definition }),
       ...(scene === undefined ? {} : { scene: decodeScene(scene) }),
-      ...(within === undefined ? {} : { within: decodeParentLesson(within) }),
+      ...(within === undefined ? {} : { parentLesson: decodeParentLesson(within) }),
       ...(puzzle === undefined ? {} : { puzzle }),
     },
   };

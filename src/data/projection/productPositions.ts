@@ -4,11 +4,11 @@ import kept from "./shopPlaces.json" with { type: "json" };
 
 interface ProductPositions {
   /** The coordinates of a product by its name, so that it keeps its place when its price or description changes. */
-  readonly placeOf: (name: string) => readonly [number, number] | undefined;
+  readonly positionOf: (name: string) => readonly [number, number] | undefined;
   /** Two coordinates for each product. */
-  readonly all: Float64Array;
+  readonly coordinates: Float64Array;
   /** Share of each product's five nearest products that are among its ten nearest places on the map. */
-  readonly kept: number;
+  readonly preservedShare: number;
 }
 
 /** The part of the stored file for one kind of embedding. */
@@ -30,12 +30,12 @@ export const productPositionsFile: { readonly names: readonly string[] } & Reado
 export function getProductPositions(embedding: ShopEmbedding): ProductPositions {
   const { places, kept: preservedShare } = productPositionsFile[embedding];
   return {
-    placeOf: (name) => {
+    positionOf: (name) => {
       const position = positionByName.get(name);
       const [x, y] = position === undefined ? [] : places.slice(2 * position, 2 * position + 2);
       return x === undefined || y === undefined ? undefined : [x, y];
     },
-    all: Float64Array.from(places),
-    kept: preservedShare,
+    coordinates: Float64Array.from(places),
+    preservedShare,
   };
 }

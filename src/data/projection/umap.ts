@@ -56,19 +56,19 @@ function findNearest(
   count: number,
   nearness: (otherRow: number) => number,
 ): readonly number[] {
-  const nearest: { readonly other: number; readonly near: number }[] = [];
+  const nearest: { readonly row: number; readonly closeness: number }[] = [];
   for (let otherRow = 0; otherRow < rows; otherRow += 1) {
     const closeness = otherRow === row ? Number.NEGATIVE_INFINITY : nearness(otherRow);
     if (
       closeness === Number.NEGATIVE_INFINITY ||
-      (nearest.length === count && closeness <= (nearest.at(-1)?.near ?? closeness))
+      (nearest.length === count && closeness <= (nearest.at(-1)?.closeness ?? closeness))
     )
       continue;
-    const index = nearest.findIndex((neighbour) => closeness > neighbour.near);
-    nearest.splice(index < 0 ? nearest.length : index, 0, { other: otherRow, near: closeness });
+    const index = nearest.findIndex((neighbour) => closeness > neighbour.closeness);
+    nearest.splice(index < 0 ? nearest.length : index, 0, { row: otherRow, closeness });
     nearest.length = Math.min(nearest.length, count);
   }
-  return nearest.map(({ other }) => other);
+  return nearest.map(({ row: other }) => other);
 }
 
 /** Quality of an arrangement, from 0 to 1: the share of nearest vectors that are near on the plane too. */

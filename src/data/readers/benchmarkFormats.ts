@@ -45,8 +45,8 @@ export function readVecs(name: NumpyDtype, bytes: Uint8Array, choices: VectorRea
     dimension = count;
     const end = start + count * type.size;
     if (end > bytes.length) rejectFile(`${location} is cut off at byte ${bytes.length}: the file is truncated.`);
-    if (!table.passesOver())
-      table.add({ place: location, values: decodeNumbers(bytes.subarray(start, end), type) }, end / bytes.length);
+    if (!table.skipsNextRow())
+      table.add({ location, values: decodeNumbers(bytes.subarray(start, end), type) }, end / bytes.length);
   }
   return table.finish();
 }
@@ -58,6 +58,6 @@ export function readBin(name: NumpyDtype, bytes: Uint8Array, choices: VectorRead
   const view = toDataView(bytes);
   const [rows, dimension] = [view.getUint32(0, true), view.getUint32(COUNT_BYTES, true)];
   if (rows > 0) checkCount(dimension, formatRowLocation(1), COUNT_BYTES);
-  const array = { bytes, type: name, littleEndian: true, axes: [rows, dimension], byColumns: false, data };
+  const array = { bytes, type: name, isLittleEndian: true, axes: [rows, dimension], isColumnMajor: false, data };
   return readMatrix(array, choices);
 }

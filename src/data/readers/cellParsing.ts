@@ -60,7 +60,7 @@ export function isMissing(cell: unknown): boolean {
 }
 
 /** True for a whole number, also as "3.0": pandas writes it so if other cells of the column are missing. */
-export function isWhole(cell: string): boolean {
+export function isWholeNumber(cell: string): boolean {
   return /^\s*[+-]?\d+(?:\.0*)?\s*$/.test(cell);
 }
 
@@ -92,7 +92,7 @@ const NUMBER_IN_CALL = /\b[A-Za-z_][\w.]{0,60}\(([^()]*)\)/g;
 const MAX_BRACKET_DEPTH = 3;
 const PAIRS: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" };
 
-/** The text inside quotation marks, calls and brackets. `bracketed` is true if there were brackets. */
+/** The text inside quotation marks, calls and brackets. `isBracketed` is true if there were brackets. */
 function stripWrappers(text: string) {
   let listText = text.trim();
   if (/^"[[{(].*[\]})]"$/s.test(listText)) listText = listText.slice(1, -1).replaceAll('\\"', '"');
@@ -107,7 +107,7 @@ function stripWrappers(text: string) {
     listText = listText.slice(1, -1).trim();
     depth += 1;
   }
-  return { inside: listText, bracketed: depth > 0 };
+  return { inside: listText, isBracketed: depth > 0 };
 }
 
 /** The elements of a list; undefined if different separators are mixed. */
@@ -138,9 +138,9 @@ const TRUNCATED_LIST = /^\s*"?\[\s*[-+]?[\d.]+(?:e[-+]?\d+)?[\s,;][^\]]*$/i;
 
 /** The numbers of a vector in a text, or the reason why the text has no vector. */
 export function parseNumberList(text: string): readonly number[] | string {
-  const { inside, bracketed } = stripWrappers(text);
+  const { inside, isBracketed } = stripWrappers(text);
   const notListMessage = `${quoteCell(text)} is not a list of numbers`;
-  if (!bracketed && !/^[-+.\d]/.test(inside)) {
+  if (!isBracketed && !/^[-+.\d]/.test(inside)) {
     if (!TRUNCATED_LIST.test(text)) return notListMessage;
     return `the list in ${quoteCell(text)} has no closing bracket: Excel truncates cells after 32,767 characters`;
   }
@@ -155,7 +155,7 @@ export function parseNumberList(text: string): readonly number[] | string {
   for (const part of numberTexts) {
     const value =
       parseCellNumber(part) ?? (isMissing(part) ? Number.NaN : parseCellNumber(part.replace(/^(["'])(.*)\1$/, "$2")));
-    if (value === undefined || part === "") return bracketed ? `${quoteCell(part)} is not a number` : notListMessage;
+    if (value === undefined || part === "") return isBracketed ? `${quoteCell(part)} is not a number` : notListMessage;
     values.push(value);
   }
   return values;
@@ -163,13 +163,13 @@ export function parseNumberList(text: string): readonly number[] | string {
 
 /** The notation of a vector in a text: "list" with brackets, "bare" without them; undefined if there is no vector. */
 export function detectListKind(text: string): "list" | "bare" | undefined {
-  const { inside, bracketed } = stripWrappers(text);
+  const { inside, isBracketed } = stripWrappers(text);
   if (!/^(?:["']?[-+.\d]|nan|null|none|$)/i.test(inside)) return TRUNCATED_LIST.test(text) ? "list" : undefined;
   // A call of one number, such as f(3), is a text.
-  if (!bracketed && !/^\s*[-+.\d]/.test(text)) return undefined;
-  if (bracketed && inside.includes("...")) return "list";
+  if (!isBracketed && !/^\s*[-+.\d]/.test(text)) return undefined;
+  if (isBracketed && inside.includes("...")) return "list";
   const list = parseNumberList(text);
   // Accountants write -0.75 as "(0.75)".
   if (typeof list === "string" || (list.length < 2 && !text.includes("["))) return undefined;
-  return bracketed ? "list" : "bare";
+  return isBracketed ? "list" : "bare";
 }

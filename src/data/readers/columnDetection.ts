@@ -63,7 +63,7 @@ export function surveySheet(sheet: Sheet, { vectorColumns }: VectorReadOptions):
     // A numbered column is a part of the vector even if most rows have none.
     const judgedCells = /\d$/.test(name ?? "") ? cells.filter((cell) => !isMissing(cell)) : cells;
     return {
-      at: index,
+      index,
       name,
       cells,
       rank,
@@ -85,7 +85,7 @@ export function columnNamed(
     columns.find((column) => matchesNameSuffix(column.name, requestedName, sheet.path));
   if (namedColumn !== undefined || sheet.fields !== undefined || !/^\d+$/.test(requestedName)) return namedColumn;
   const firstNumber = [idColumn, ...vectorColumns.split("-")].includes("0") && !sheet.header?.includes("0") ? 0 : 1;
-  return columns.find(({ at }) => at === Number(requestedName) - firstNumber);
+  return columns.find(({ index }) => index === Number(requestedName) - firstNumber);
 }
 
 export function rejectUnknownColumn(option: string, requestedName: string, surveys: readonly SheetSurvey[]): never {
@@ -121,7 +121,7 @@ export function findRequestedVectorColumns(
 ): VectorCandidate[] {
   return surveys.flatMap((survey) => {
     const rowSurvey = { ...survey, columns: rowColumns(survey) };
-    const find = (name: string) => columnNamed(rowSurvey, name, choices)?.at;
+    const find = (name: string) => columnNamed(rowSurvey, name, choices)?.index;
     const singleIndex = find(requestedName);
     const columnIndexes = singleIndex === undefined ? parseColumnRange(requestedName, find) : [singleIndex];
     const vector = columnIndexes?.flatMap((columnIndex) => survey.columns[columnIndex] ?? []);
@@ -140,8 +140,8 @@ interface IdChoice {
 }
 
 /** A column as the subject of a sentence. */
-export function describeColumn({ at, name }: SheetColumn): string {
-  return name === undefined && at === 0 ? "The first column" : `Column ${quoteCell(name ?? String(at + 1))}`;
+export function describeColumn({ index, name }: SheetColumn): string {
+  return name === undefined && index === 0 ? "The first column" : `Column ${quoteCell(name ?? String(index + 1))}`;
 }
 
 /** True if a column can hold ids or texts. */
@@ -150,8 +150,8 @@ function isLabel(column: SheetColumn): boolean {
 }
 
 export function isDistinct({ cells }: SheetColumn): boolean {
-  const { distinct, whole } = profileColumn(cells);
-  return distinct && whole;
+  const { isDistinct: distinct, areWholeNumbers } = profileColumn(cells);
+  return distinct && areWholeNumbers;
 }
 
 /**
@@ -162,7 +162,7 @@ function judgeFirstColumn(survey: SheetSurvey, firstColumn: SheetColumn): IdAnsw
   const profile = profileColumn(survey.sheet.firstCells ?? cells);
   const isNamed = name !== undefined && isIdName(name);
   if (survey.sheet.fields !== undefined) {
-    const isOther = isNumeric(kind) ? !isNamed || profile.counting : textNameRank(name) >= 0;
+    const isOther = isNumeric(kind) ? !isNamed || profile.isCounter : textNameRank(name) >= 0;
     return !isOther && isDistinct(firstColumn) ? "yes" : "no";
   }
   const vectorColumns = findVectorCandidates(survey, firstColumn).toSorted((a, b) => a.rank - b.rank)[0]?.vector ?? [];
@@ -175,20 +175,20 @@ function judgeFirstColumn(survey: SheetSurvey, firstColumn: SheetColumn): IdAnsw
         name,
         isNamed,
         count: vectorColumns.length,
-        whole: isInteger,
-        apart: isApart,
+        areWholeNumbers: isInteger,
+        isApart,
       });
 }
 
 /** Tries in order: the format's own keys, a standard id name, the first column, an id-like name, and a counter. */
 export function guessIdColumn(survey: SheetSurvey): IdChoice {
   const { keys } = survey.sheet;
-  const formatIdChoice = keys && { id: survey.columns[keys.column], mostRepeats: keys.mostRepeats };
-  if (formatIdChoice && !keys.counts) return formatIdChoice;
+  const formatIdChoice = keys && { id: survey.columns[keys.column], mostRepeats: keys.maxRepeatShare };
+  if (formatIdChoice && !keys.isRowNumber) return formatIdChoice;
   const numbers = numberColumns(survey);
   const group = new Set(findMainColumnGroup(numbers));
   const freeColumns = survey.columns.filter(
-    (column) => isLabel(column) && !group.has(column) && column.at !== keys?.column,
+    (column) => isLabel(column) && !group.has(column) && column.index !== keys?.column,
   );
   // Only a row's own column `id` may repeat. Among many columns of numbers, "id" may be a term like any other.
   const isTerm = ({ kind }: SheetColumn) =>
@@ -200,12 +200,12 @@ export function guessIdColumn(survey: SheetSurvey): IdChoice {
     );
     if (id !== undefined) return { id, mostRepeats: mayRepeat(id) ? LENIENT_DUPLICATE_SHARE : STRICT_DUPLICATE_SHARE };
   }
-  const firstColumn = freeColumns.find(({ at }) => at === 0);
+  const firstColumn = freeColumns.find(({ index }) => index === 0);
   const answer = firstColumn && judgeFirstColumn(survey, firstColumn);
   const isCounter = ({ name, kind }: SheetColumn) =>
     isNumeric(kind) && (isIndexName(name) || matchesColumnName(name, "index"));
   const namedColumns = freeColumns.filter(
-    (column) => isIdName(column.name ?? "-") && !isCounter(column) && profileColumn(column.cells).whole,
+    (column) => isIdName(column.name ?? "-") && !isCounter(column) && profileColumn(column.cells).areWholeNumbers,
   );
   const firstAsId = answer === "yes" ? firstColumn : undefined;
   const id = (firstAsId && !isCounter(firstAsId) ? firstAsId : namedColumns.find(isDistinct)) ?? firstAsId;

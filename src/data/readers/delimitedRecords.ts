@@ -10,9 +10,9 @@ export interface CsvDialect {
   /** True if quotation marks enclose cells; otherwise they are part of the text. */
   readonly quotes: boolean;
   /** True if lists in brackets contain the separator without being quoted. */
-  readonly lists?: boolean;
+  readonly hasLists?: boolean;
   /** True if each separator is followed by a space that is not part of the cell. */
-  readonly padded?: boolean;
+  readonly isPadded?: boolean;
 }
 
 const QUOTE = 0x22;
@@ -139,12 +139,12 @@ function unquote(cell: string): string {
 export function createCellSplitter({
   separator,
   quotes,
-  lists,
-  padded,
+  hasLists,
+  isPadded,
 }: CsvDialect): (text: string) => readonly string[] {
   const format = dsvFormat(separator);
   const splitLine = (line: string) => {
-    const text = padded ? line.replace(new RegExp(`("[^"]*")|(${separator}) +`, "g"), "$1$2") : line;
+    const text = isPadded ? line.replace(new RegExp(`("[^"]*")|(${separator}) +`, "g"), "$1$2") : line;
     if (separator === " " && quotes) return (text.match(BLANK_CELL) ?? []).map(unquote);
     if (separator === " ") return text.split(/[ \t]+/).filter((cell) => cell !== "");
     if (quotes && text.includes('"')) return format.parseRows(text)[0] ?? [""];
@@ -154,7 +154,7 @@ export function createCellSplitter({
   return (text) => {
     // Some files have a colon between a word and its vector.
     const withoutColon = separator === " " ? text.replace(/[:=]\s+(?=\[\s*[-+.\d])/, " ") : text;
-    if (!lists) return splitLine(withoutColon);
+    if (!hasLists) return splitLine(withoutColon);
     const protectedText = withoutColon.replace(BRACKETED_LIST, (list) =>
       list.replaceAll(separator, SEPARATOR_PLACEHOLDER),
     );

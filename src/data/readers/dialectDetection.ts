@@ -36,7 +36,7 @@ export function mostFrequent(values: readonly number[]): number | undefined {
 }
 
 /** Calls `onRecord` on each record until it returns true. Returns false on a quoting error. */
-export function takesRecords(records: Iterable<TextLine>, onRecord: (record: TextLine) => boolean): boolean {
+export function visitRecords(records: Iterable<TextLine>, onRecord: (record: TextLine) => boolean): boolean {
   try {
     for (const record of records) if (onRecord(record)) break;
     return true;
@@ -49,7 +49,7 @@ export function takesRecords(records: Iterable<TextLine>, onRecord: (record: Tex
 /** The texts of the first records. If a quotation mark is not closed, those before it are enough. */
 function firstTexts(bytes: Uint8Array, style: CsvDialect, from: TextLine): readonly string[] {
   const texts: string[] = [];
-  takesRecords(scanRecords(bytes, style, from), (record) => {
+  visitRecords(scanRecords(bytes, style, from), (record) => {
     if (!containsOnlyBytes(bytes, record, WHITESPACE_BYTES) && !isConsoleDecoration(bytes, record))
       texts.push(tryDecodeUtf8(bytes, record) ?? "");
     return texts.length === MAX_SNIFF_RECORDS || (texts.length > 1 && record.end - from.start > MAX_SNIFF_BYTES);
@@ -82,8 +82,8 @@ function scoreDialect(bytes: Uint8Array, style: CsvDialect, from: TextLine, kind
     width > 1 || lists.length * 2 >= rows.length ? rows.filter((row) => row.length === width).length / rows.length : 0;
   return {
     style,
-    plain: plainDigits,
-    share: evenRowShare,
+    plainDigits,
+    evenRowShare,
     hasLists: width > 1 && lists.length * 2 >= rows.length,
     digits: plainDigits + countDigits([...lists, ...bareLists]),
   };
@@ -114,10 +114,10 @@ function detectDialectFor(separator: string, bytes: Uint8Array, from: TextLine, 
     line.split(separator).every((cell, index) => index === 0 || /^(?: |$)/.test(cell)),
   );
   // Programs quote cells that contain their commas or semicolons. Between tabs, a quotation mark is often just text.
-  if (separator === "," || separator === ";") return { separator, quotes: true, lists: hasLists, padded: isPadded };
-  if (separator === " ") return { separator, quotes: quotesBetweenBlanks(lines), lists: hasLists };
-  const style = { separator, quotes: true, lists: hasLists };
-  return { ...style, quotes: bytes.includes(QUOTE) && takesRecords(scanRecords(bytes, style, from), () => false) };
+  if (separator === "," || separator === ";") return { separator, quotes: true, hasLists, isPadded };
+  if (separator === " ") return { separator, quotes: quotesBetweenBlanks(lines), hasLists };
+  const style = { separator, quotes: true, hasLists };
+  return { ...style, quotes: bytes.includes(QUOTE) && visitRecords(scanRecords(bytes, style, from), () => false) };
 }
 
 /** Detects how the cells between a known separator are written. */
@@ -150,9 +150,11 @@ export function detectCsvDialect(
   // A tab that does not occur makes each line one cell, which may be a list.
   const trials = [...dialects, { separator: "\t", quotes: false }]
     .map((dialect) => scoreDialect(bytes, dialect, from, kindOf))
-    .filter(({ digits, share }) => digits > 0 && share >= 0.5)
-    .sort((a, b) => b.digits * b.share - a.digits * a.share || b.plain - a.plain);
-  const evenTrial = prefersEvenSplit ? trials.find(({ share, hasLists }) => share === 1 && hasLists) : undefined;
+    .filter(({ digits, evenRowShare }) => digits > 0 && evenRowShare >= 0.5)
+    .sort((a, b) => b.digits * b.evenRowShare - a.digits * a.evenRowShare || b.plainDigits - a.plainDigits);
+  const evenTrial = prefersEvenSplit
+    ? trials.find(({ evenRowShare, hasLists }) => evenRowShare === 1 && hasLists)
+    : undefined;
   const bestTrial = evenTrial ?? trials[0];
   if (bestTrial !== undefined) return bestTrial.style;
   return scoreDialect(bytes, style(" "), from, kindOf).digits > 0 ? style(" ") : style(commonSeparator ?? ",");

@@ -113,6 +113,6 @@ export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: read
 }
 
 export function describeDoubtedColumns(vector: readonly SheetColumn[]): string {
-  const names = formatColumnNames(vector.map(({ at, name }) => name || String(at + 1)));
+  const names = formatColumnNames(vector.map(({ index, name }) => name || String(index + 1)));
   return `The numbers in ${vector.length === 1 ? "column" : "columns"} ${names} do not look like an embedding.`;
 }

@@ -1,6 +1,6 @@
 /** Detects what precedes the data in a text table (titles, comments and a header), and the number of columns. */
 import { type TextLine, textStart, tryDecodeUtf8 } from "./bytes.ts";
-import { formatColumnNames, isMissing, isWhole, parseCellNumber, quoteCell } from "./cellParsing.ts";
+import { formatColumnNames, isMissing, isWholeNumber, parseCellNumber, quoteCell } from "./cellParsing.ts";
 import { cellKind, columnKind, isNumeric } from "./cellValues.ts";
 import { isVectorName, vectorNameRank } from "./columnNames.ts";
 import { scanRecords } from "./delimitedRecords.ts";
@@ -103,7 +103,7 @@ function detectHeader(firstRow: Row, rowsBelow: readonly Row[], width: number, i
   if ((isLegacy ? textNames.length : terms) > 0 && textNames.length === dataNames.length)
     return { names, hasNumbers: false };
   // Words above columns of numbers are names, whatever else is among them: the terms of a text may be "00" or "nan".
-  const otherCount = dataNames.length - textNames.length - dataNames.filter(isWhole).length;
+  const otherCount = dataNames.length - textNames.length - dataNames.filter(isWholeNumber).length;
   const areTerms =
     terms > otherCount * 2 && (terms > 1 || kinds.includes("number")) && new Set(dataNames).size === dataNames.length;
   return areTerms || isNumericHeader(names, headerCells[0] ?? "-", rowsBelow, isLegacy)

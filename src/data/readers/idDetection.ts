@@ -1,5 +1,5 @@
 /** Heuristics for whether a table's first column holds ids or is part of the vector. */
-import { isInteger, isWhole, parseCellNumber } from "./cellParsing.ts";
+import { isInteger, isWholeNumber, parseCellNumber } from "./cellParsing.ts";
 import { cellLabel } from "./cellValues.ts";
 
 /** Facts about the cells of a column, usually the first one. Empty cells are not counted. */
@@ -8,11 +8,11 @@ export interface ColumnProfile {
   readonly numbers: number;
   readonly texts: number;
   /** True if all numbers are whole, also if written as "3.0". */
-  readonly whole: boolean;
+  readonly areWholeNumbers: boolean;
   /** True if at most 1 % of the cells repeat an earlier one. */
-  readonly distinct: boolean;
+  readonly isDistinct: boolean;
   /** True for whole numbers that increase by one from row to row. */
-  readonly counting: boolean;
+  readonly isCounter: boolean;
 }
 
 /** The largest share of rows that may repeat an earlier id, from 0 to 1. */
@@ -35,9 +35,9 @@ export function profileColumn(column: readonly unknown[]): ColumnProfile {
     integers,
     numbers: numbers.length - integers,
     texts: rows - numbers.length,
-    whole: numbers.every(isWhole),
-    distinct: rows > 0 && rows - new Set(cells).size <= rows * STRICT_DUPLICATE_SHARE,
-    counting: rows > 1 && integers === rows && cells.every((cell, index) => Number(cell) === Number(cells[0]) + index),
+    areWholeNumbers: numbers.every(isWholeNumber),
+    isDistinct: rows > 0 && rows - new Set(cells).size <= rows * STRICT_DUPLICATE_SHARE,
+    isCounter: rows > 1 && integers === rows && cells.every((cell, index) => Number(cell) === Number(cells[0]) + index),
   };
 }
 
@@ -53,9 +53,9 @@ interface Context {
   /** Number of other columns that hold numbers. */
   readonly count: number;
   /** True if the other columns hold only whole numbers. */
-  readonly whole: boolean;
+  readonly areWholeNumbers: boolean;
   /** True if the other columns are lists or have numbered names, so that the first column is not one of them. */
-  readonly apart: boolean;
+  readonly isApart: boolean;
 }
 
 /**
@@ -64,12 +64,15 @@ interface Context {
  * common dimension, or if those hold fractions and lack individual names (`age,height,weight` has no ids). "unsure"
  * means no, with a warning.
  */
-export function classifyFirstColumn(cells: ColumnProfile, { name, isNamed, count, whole, apart }: Context): IdAnswer {
-  const { integers, numbers, texts, distinct, counting } = cells;
-  if (numbers > 0 && numbers >= texts) return isNamed && cells.whole && distinct ? "yes" : "no";
-  if (texts > integers) return distinct || name === undefined ? "yes" : "no";
-  if (!distinct) return "no";
-  const isApart = !whole && (name === undefined || apart);
+export function classifyFirstColumn(
+  cells: ColumnProfile,
+  { name, isNamed, count, areWholeNumbers, isApart: apart }: Context,
+): IdAnswer {
+  const { integers, numbers, texts, isDistinct, isCounter } = cells;
+  if (numbers > 0 && numbers >= texts) return isNamed && cells.areWholeNumbers && isDistinct ? "yes" : "no";
+  if (texts > integers) return isDistinct || name === undefined ? "yes" : "no";
+  if (!isDistinct) return "no";
+  const isApart = !areWholeNumbers && (name === undefined || apart);
   const isLeftOver = count >= 2 * DIMENSION_MULTIPLE && count % DIMENSION_MULTIPLE === 0;
-  return isNamed || counting || isApart || isLeftOver ? "yes" : "unsure";
+  return isNamed || isCounter || isApart || isLeftOver ? "yes" : "unsure";
 }

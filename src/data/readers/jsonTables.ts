@@ -54,9 +54,9 @@ function findOuterList(root: unknown, { steps, rows }: JsonVectorPath) {
       const [key = ""] = childKeys(value);
       siblings = new Map([...siblings].map(([name, cells]) => [name, childAt(cells, key)]));
       value = childAt(value, key);
-    } else return { list: rows ?? value, isKeyed: step === EACH_KEY, inner: innerSteps, path, beside: siblings };
+    } else return { list: rows ?? value, isKeyed: step === EACH_KEY, inner: innerSteps, path, siblings };
   }
-  return { list: [root], isKeyed: false, inner: [], path: [], beside: new Map<string, unknown>() };
+  return { list: [root], isKeyed: false, inner: [], path: [], siblings: new Map<string, unknown>() };
 }
 
 /**
@@ -68,14 +68,19 @@ function fieldsOf(
   siblings: readonly JsonMember[],
 ): JsonField[] {
   const fields = new Map<string, JsonField>();
-  const add = (place: SheetField["place"], level: number, prefix: readonly string[], recordOf: JsonField["cellOf"]) => {
+  const add = (
+    origin: SheetField["origin"],
+    level: number,
+    prefix: readonly string[],
+    recordOf: JsonField["cellOf"],
+  ) => {
     for (const record of sample.map(recordOf)) {
       // In a row that is a list, such as ["ant", [0.5, 1]], the first element is the id.
-      const isTuple = place === "row" && Array.isArray(record) && !isCell(record, true);
+      const isTuple = origin === "row" && Array.isArray(record) && !isCell(record, true);
       for (const path of isTuple ? childKeys(record).map((key) => [key]) : fieldPaths(record)) {
         const names = [...prefix, ...(isTuple && path[0] === "0" ? ["id"] : path)];
-        const key = [place, ...names].join("\n");
-        if (!fields.has(key)) fields.set(key, { names, place, level, cellOf: (row) => cellAt(recordOf(row), path) });
+        const key = [origin, ...names].join("\n");
+        if (!fields.has(key)) fields.set(key, { names, origin, level, cellOf: (row) => cellAt(recordOf(row), path) });
       }
     }
   };
@@ -102,7 +107,7 @@ function fieldsOf(
 }
 
 function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices: VectorReadOptions): Sheet {
-  const { list, isKeyed, inner, path, beside: siblings } = findOuterList(value, vectorPath);
+  const { list, isKeyed, inner, path, siblings } = findOuterList(value, vectorPath);
   const [size, keys] = [childCount(list), isKeyed ? childKeys(list) : []];
   const rowsAt = (index: number) => {
     const key = keys[index] ?? String(index);
@@ -122,11 +127,11 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
   const fields = fieldsOf(firstRows, inner, parallelArrays);
   const hasKeys = isKeyed || inner.includes(EACH_KEY);
   if (hasKeys)
-    fields.push({ names: [], place: "key", level: isKeyed ? 0 : 1, cellOf: (row) => row.keys.at(isKeyed ? 0 : -1) });
+    fields.push({ names: [], origin: "key", level: isKeyed ? 0 : 1, cellOf: (row) => row.keys.at(isKeyed ? 0 : -1) });
   const areKeysNumbers = keys.every((key) => /^\d+$/.test(key));
   const innerFields = fields.filter(({ level }) => level > 0);
   const [innerId] = ID_NAMES.flatMap((id) => innerFields.filter(({ names }) => matchesColumnName(names.at(-1), id)));
-  const feed: Sheet["feed"] = ({ table, wanted, id, take, dimension }) => {
+  const feed: Sheet["feed"] = ({ table, neededColumns, id, addRow, dimension }) => {
     const ids =
       [...siblings].find(([name, cells]) => matchesColumnName(name, "id") && Array.isArray(cells))?.[1] ?? list;
     if (childCount(ids) !== size)
@@ -134,18 +139,18 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
     const cells = fields.map((): unknown => undefined);
     let areSeveral = false;
     for (let index = 0; index < size; index += 1) {
-      if (inner.length === 0 && table.passesOver()) continue;
+      if (inner.length === 0 && table.skipsNextRow()) continue;
       const [rows, line] = [rowsAt(index), list === value ? lines?.[index] : undefined];
       if (rows.length === 0) table.leaveOut(formatRowLocation(table.rows + 1, line));
       areSeveral ||= rows.length > 1;
       for (const row of rows) {
-        for (const column of wanted) cells[column] = fields[column]?.cellOf(row);
+        for (const column of neededColumns) cells[column] = fields[column]?.cellOf(row);
         // Rows that share their parent record's id get their own id or key appended.
         const sharedId =
           id !== undefined && rows.length > 1 && fields[id]?.level === 0 ? cellLabel(cells[id]) : undefined;
         if (sharedId !== undefined)
           cells[id ?? 0] = `${sharedId}/${cellLabel(innerId?.cellOf(row)) ?? row.keys.at(-1)}`;
-        take(cells, index / size, line);
+        addRow(cells, index / size, line);
       }
     }
     return areSeveral && dimension > 0 ? ["Some rows hold several vectors: each was read as a row of its own."] : [];
@@ -157,7 +162,7 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
     fields,
     width: fields.length,
     sample: firstRows.map((row) => fields.map(({ cellOf }) => cellOf(row))),
-    keys: hasKeys ? { column: fields.length - 1, counts: areKeysNumbers, mostRepeats: 1 } : undefined,
+    keys: hasKeys ? { column: fields.length - 1, isRowNumber: areKeysNumbers, maxRepeatShare: 1 } : undefined,
     form: vectorPath.rows ? "columns" : isRepeated(vectorPath) ? undefined : "record",
     rows: size,
     feed,

@@ -151,8 +151,8 @@ function tableVector(allColumns: Columns, id: SheetColumn | undefined, model: nu
 }
 
 function isDistinct({ cells }: SheetColumn): boolean {
-  const { distinct, whole } = profileColumn(cells);
-  return distinct && whole;
+  const { isDistinct: distinct, areWholeNumbers } = profileColumn(cells);
+  return distinct && areWholeNumbers;
 }
 
 /** The ids by version 5. `firstColumn` is the first column, if it may hold them. */
@@ -213,7 +213,7 @@ function chooseTableColumns(
     if (sheet.keys !== undefined && !(isTyped && (exactMatch || choices.model === 3))) {
       return {
         id: columns[sheet.keys.column],
-        mostRepeats: model === 4 && !isTyped ? undefined : sheet.keys.mostRepeats,
+        mostRepeats: model === 4 && !isTyped ? undefined : sheet.keys.maxRepeatShare,
       };
     }
     const [firstColumn] = columns;
@@ -227,8 +227,8 @@ function chooseTableColumns(
         // Version 3 took any distinct whole numbers in the first column for ids.
         isNamed: choices.model === 3 ? profile.numbers === 0 : name !== undefined && wasIdName(name, model),
         count: vectorColumns.length,
-        whole: vectorColumns.every(({ kind }) => kind === "integer"),
-        apart: legacyGroup(vectorColumns) !== undefined || vectorColumns.some(({ kind }) => !isNumeric(kind)),
+        areWholeNumbers: vectorColumns.every(({ kind }) => kind === "integer"),
+        isApart: legacyGroup(vectorColumns) !== undefined || vectorColumns.some(({ kind }) => !isNumeric(kind)),
       }) === "yes";
     if (model === 5) return chooseIdV5(columns, columns, isId ? firstColumn : undefined);
     const isGrouped =
@@ -239,10 +239,10 @@ function chooseTableColumns(
   };
   const idChoice =
     idColumn === undefined ? guessId() : { id: findRequestedIdColumn({ sheet, columns }, idColumn, choices) };
-  const id = requestedColumns?.some(({ at }) => at === idChoice.id?.at) ? undefined : idChoice.id;
+  const id = requestedColumns?.some(({ index }) => index === idChoice.id?.index) ? undefined : idChoice.id;
   const vector = requestedColumns ?? tableVector(columns, id, model);
-  const usedIndexes = new Set([id, ...vector].map((column) => column?.at));
-  const freeColumns = columns.filter(({ at }) => !usedIndexes.has(at));
+  const usedIndexes = new Set([id, ...vector].map((column) => column?.index));
+  const freeColumns = columns.filter(({ index }) => !usedIndexes.has(index));
   const textColumnV4 =
     isTyped && choices.model === 3
       ? chooseTypedTextV3(columns, idColumn ?? "id")
@@ -250,7 +250,12 @@ function chooseTableColumns(
         freeColumns.find(({ kind }) => kind === "text"));
   const texts =
     model === 5 ? chooseTextV5(freeColumns, isTyped ? 8 : sheet.sample.length) : textColumnV4 ? [textColumnV4] : [];
-  return { ...idChoice, id, texts, vector: vector.flatMap(({ at }) => (isTyped ? survey.columns : columns)[at] ?? []) };
+  return {
+    ...idChoice,
+    id,
+    texts,
+    vector: vector.flatMap(({ index }) => (isTyped ? survey.columns : columns)[index] ?? []),
+  };
 }
 
 /** The vector among the fields of JSON, or the matrices of an archive, and its table. */
@@ -259,7 +264,7 @@ function fieldVector(allSurveys: readonly SheetSurvey[], model: number): readonl
   const ranks = new Map<SheetColumn, number>();
   for (const { sheet, columns } of surveys) {
     for (const column of rowColumns({ sheet, columns })) {
-      const fieldNames = sheet.fields?.[column.at]?.names ?? [];
+      const fieldNames = sheet.fields?.[column.index]?.names ?? [];
       const names = fieldNames.length > 0 && model === 5 ? fieldNames : [...(sheet.path ?? []), ...fieldNames];
       const isNameless = sheet.form === "matrix" || names.length === 0 || names.some((name) => /^\d+$/.test(name));
       const isEncoded = column.kind === "bare" || (column.packing !== undefined && typeof column.cells[0] === "string");
@@ -282,16 +287,16 @@ function fieldVector(allSurveys: readonly SheetSurvey[], model: number): readonl
 
 /** True if the file has a list or an object for this field, with a value for each row. */
 function isParallelArray({ fields, form }: Sheet, column: SheetColumn | undefined): boolean {
-  return column !== undefined && (form === "columns" || fields?.[column.at]?.place === "beside");
+  return column !== undefined && (form === "columns" || fields?.[column.index]?.origin === "beside");
 }
 
 /** The fields with ids or texts by version 4, the most likely first: outer before inner ones, then by their names. */
 function rankFieldsV4({ sheet }: SheetSurvey, columns: Columns, knownNames: readonly string[]): Columns {
   const recordOf = (column: SheetColumn) =>
-    isParallelArray(sheet, column) ? undefined : sheet.fields?.[column.at]?.names.slice(0, -1).join("\n");
+    isParallelArray(sheet, column) ? undefined : sheet.fields?.[column.index]?.names.slice(0, -1).join("\n");
   const records = [...new Set(columns.map(recordOf))];
   const rankedFields = columns.flatMap((column) => {
-    const fieldName = sheet.fields?.[column.at]?.names.at(-1) ?? "";
+    const fieldName = sheet.fields?.[column.index]?.names.at(-1) ?? "";
     const [normalized, isParallel] = [toAlphanumeric(fieldName), recordOf(column) === undefined];
     // Names of lists may be in the plural, and `documents` came before `titles`.
     const preferred = isParallel && knownNames === TEXTS ? ["text", "document", ...knownNames] : knownNames;
@@ -318,15 +323,15 @@ function chooseArraysV4(columns: Columns, requestedId: SheetColumn | undefined):
 function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: VectorReadOptions): Labels {
   const { sheet } = survey;
   const { fields = [], keys } = sheet;
-  const vectorPath = fields[vector[0]?.at ?? 0]?.names.slice(0, -1) ?? [];
-  const pathDistance = ({ at }: SheetColumn) => {
-    const { names = [], place } = fields[at] ?? {};
-    if (place === "beside") return names.length === 1 ? -1 : 2;
+  const vectorPath = fields[vector[0]?.index ?? 0]?.names.slice(0, -1) ?? [];
+  const pathDistance = ({ index }: SheetColumn) => {
+    const { names = [], origin } = fields[index] ?? {};
+    if (origin === "beside") return names.length === 1 ? -1 : 2;
     const divergenceIndex = names.slice(0, -1).findIndex((name, step) => name !== vectorPath[step]);
-    return place === "key" ? 2 : divergenceIndex < 0 ? 0 : names.length - 1 - divergenceIndex;
+    return origin === "key" ? 2 : divergenceIndex < 0 ? 0 : names.length - 1 - divergenceIndex;
   };
-  const isPlain = ({ cells, at }: SheetColumn) =>
-    fields[at]?.place === "beside" || cells.some((cell) => cellLabel(cell) !== undefined);
+  const isPlain = ({ cells, index }: SheetColumn) =>
+    fields[index]?.origin === "beside" || cells.some((cell) => cellLabel(cell) !== undefined);
   const nearby = survey.columns.filter(
     (column) => !vector.includes(column) && isPlain(column) && pathDistance(column) < 2,
   );
@@ -356,11 +361,11 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
     if (sheet.form === "matrix") return chooseArraysV4(candidates, requestedId);
     const [guessedId] = rankFieldsV4(survey, inRecord, IDS).filter(({ cells }) => cellLabel(cells[0]) !== undefined);
     // The user's choice applied only if each record had one vector and no key.
-    const usesRequestedId = keys?.counts !== false && !fields.some(({ place }) => place === "around");
+    const usesRequestedId = keys?.isRowNumber !== false && !fields.some(({ origin }) => origin === "around");
     const id = usesRequestedId ? (requestedId ?? guessedId) : guessedId;
     const texts = rankFieldsV4(survey, candidates, TEXTS);
     return {
-      id: keys?.counts === false && !isParallelArray(sheet, id) ? key : (id ?? key),
+      id: keys?.isRowNumber === false && !isParallelArray(sheet, id) ? key : (id ?? key),
       texts: texts.slice(0, isParallelArray(sheet, texts[0]) ? 1 : undefined),
     };
   }
@@ -368,7 +373,7 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
   const { name = "", kind, cells = [] } = firstColumn ?? {};
   const isOther =
     TEXTS.some((text) => matchesColumnName(name, text)) ||
-    (isNumeric(kind) && (!wasIdName(name) || profileColumn(cells).counting));
+    (isNumeric(kind) && (!wasIdName(name) || profileColumn(cells).isCounter));
   const idChoice = requestedId
     ? { id: requestedId }
     : chooseIdV5(inRecord, candidates, firstColumn && !isOther && isDistinct(firstColumn) ? firstColumn : undefined);
@@ -376,7 +381,7 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
     candidates.filter((column) => column !== idChoice.id),
     sheet.sample.length,
   );
-  return (keys?.counts === false && !requestedId) || idChoice.id === undefined
+  return (keys?.isRowNumber === false && !requestedId) || idChoice.id === undefined
     ? { id: key, texts }
     : { ...idChoice, texts };
 }

@@ -11,10 +11,10 @@ export interface NpyArray {
   readonly bytes: Uint8Array;
   /** Type of the values in NumPy's notation, such as `f4` for float32; undefined if the header names no type. */
   readonly type: string | undefined;
-  readonly littleEndian: boolean;
+  readonly isLittleEndian: boolean;
   /** Length of the array along each axis. */
   readonly axes: readonly number[];
-  readonly byColumns: boolean;
+  readonly isColumnMajor: boolean;
   /** Position in the file of the first value. */
   readonly data: number;
 }
@@ -36,7 +36,7 @@ export function parseNpyHeader(bytes: Uint8Array): NpyArray {
   const shape = /'shape'\s*:\s*\(([\d\s,L]*)\)/.exec(text)?.[1];
   if (fortranOrder === undefined || shape === undefined) rejectFile("The header gives no shape and order.");
   const axes = [...shape.matchAll(/\d+/g)].map(([digits]) => Number(digits));
-  return { bytes, type, littleEndian: byteOrderMark !== ">", axes, byColumns: fortranOrder === "True", data };
+  return { bytes, type, isLittleEndian: byteOrderMark !== ">", axes, isColumnMajor: fortranOrder === "True", data };
 }
 
 /** Refuses an array that is not a complete matrix of numbers, or too large. Returns its size and type of numbers. */
@@ -45,7 +45,7 @@ function validateMatrix(array: NpyArray, choices: VectorReadOptions) {
   if (array.type === undefined) rejectFile("The header at byte 10 names no number type.");
   if (!isSupportedDtype(array.type))
     rejectFile(`The number type ${quoteCell(array.type)} is not supported. Convert the array to f2, f4, f8, i1 or u1.`);
-  const type = numberType(array.type, array.littleEndian);
+  const type = numberType(array.type, array.isLittleEndian);
   if (![1, 2].includes(axes.length))
     rejectFile(`The array has ${axes.length} axes. Reshape it to a matrix with one row per vector.`);
   // An array with one axis is one vector: a single query is often saved in this form.
@@ -54,7 +54,7 @@ function validateMatrix(array: NpyArray, choices: VectorReadOptions) {
   checkSize(rows, dimension, choices);
   const end = data + rows * dimension * type.size;
   if (bytes.length < end) {
-    const row = array.byColumns ? "" : `, in row ${Math.floor((bytes.length - data) / dimension / type.size) + 1}`;
+    const row = array.isColumnMajor ? "" : `, in row ${Math.floor((bytes.length - data) / dimension / type.size) + 1}`;
     rejectFile(`The file ends at byte ${bytes.length}${row}, but should end at ${end}: it is truncated.`);
   }
   if (bytes.length > end) rejectFile(`The file has extra data after its last row, which ends at byte ${end}.`);
@@ -71,9 +71,9 @@ export function* matrixRows(
   const { size, read } = type;
   const view = toDataView(array.bytes);
   const values = new Float64Array(dimension);
-  const [rowStep, columnStep] = array.byColumns ? [size, size * rows] : [size * dimension, size];
+  const [rowStep, columnStep] = array.isColumnMajor ? [size, size * rows] : [size * dimension, size];
   for (let row = 0; row < rows; row += 1) {
-    if (table.passesOver()) continue;
+    if (table.skipsNextRow()) continue;
     const start = array.data + row * rowStep;
     for (let column = 0; column < dimension; column += 1) values[column] = read(view, start + column * columnStep);
     yield values;
@@ -85,7 +85,7 @@ export function readMatrix(array: NpyArray, choices: VectorReadOptions): ReadTab
   const [rows = 1] = array.axes;
   const table = new TableBuilder(choices, rows);
   for (const values of matrixRows(array, choices, table))
-    table.add({ place: formatRowLocation(table.rows + 1), values }, table.rows / rows);
+    table.add({ location: formatRowLocation(table.rows + 1), values }, table.rows / rows);
   return table.finish();
 }
 

@@ -35,7 +35,7 @@ function readInteger(
 /**
  * The reader of the texts or whole numbers in an array with one axis; undefined for other types or an incomplete array.
  */
-export function createNpyLabelReader({ bytes, type = "", littleEndian: isLittle, axes, data }: NpyArray) {
+export function createNpyLabelReader({ bytes, type = "", isLittleEndian: isLittle, axes, data }: NpyArray) {
   const [, kind = "", length = ""] = /^([USiu])(\d+)$/.exec(type) ?? [];
   const size = Number(length) * (kind === "U" ? BYTES_PER_CHARACTER : 1);
   if (kind === "" || data + size * (axes[0] ?? 0) !== bytes.length) return undefined;

@@ -92,16 +92,16 @@ function sheetOf(
   const cellsOf = (values: unknown, row: number) => [...columns.map(({ textAt }) => textAt?.(row)), values];
   // Column detection needs only the row length. The matrix is validated only if it is chosen.
   const example = new Float64Array(Math.max(1, Math.min(dimension, MAX_DIMENSION))).fill(0.5);
-  const fields = columns.map((column): SheetField => ({ names: [column.name], place: "beside" }));
+  const fields = columns.map((column): SheetField => ({ names: [column.name], origin: "beside" }));
   return {
     header: [...columns.map((column) => column.name), name],
-    fields: [...fields, { names: [name], place: "row" }],
+    fields: [...fields, { names: [name], origin: "row" }],
     width: columns.length + 1,
     sample: Array.from({ length: Math.min(SAMPLE_ROWS + 1, rows) }, (_, row) => cellsOf(example, row)),
     form: "matrix",
     rows,
-    feed({ table, take }) {
-      for (const values of matrixRows(matrix, choices, table)) take(cellsOf(values, table.rows), table.rows / rows);
+    feed({ table, addRow }) {
+      for (const values of matrixRows(matrix, choices, table)) addRow(cellsOf(values, table.rows), table.rows / rows);
       const describeSkipped = ({ name, array }: (typeof unread)[number]) =>
         `Array ${quoteCell(name)} holds values of type ${quoteCell(array.type ?? "")}, which were left out.`;
       return [...byteVectorNotes(matrix), ...unread.map(describeSkipped)];

@@ -13,7 +13,7 @@ import {
   CANDIDATE_SEPARATORS,
   detectQuoting,
   haveDecimalCommas,
-  takesRecords,
+  visitRecords,
   withDecimalPoint,
 } from "./dialectDetection.ts";
 import { readPreamble } from "./headerDetection.ts";
@@ -58,7 +58,7 @@ function isBorder(bytes: Uint8Array, record: TextLine, { separator }: CsvDialect
 function tryDialect(bytes: Uint8Array, from: TextLine, style: CsvDialect): Trial {
   const [split, decoder] = [createCellSplitter(style), new TextDecoder()];
   const rows: (readonly string[])[] = [];
-  const isValid = takesRecords(
+  const isValid = visitRecords(
     scanFilledRecords(bytes, style, from),
     (record) =>
       !isBorder(bytes, record, style) &&
@@ -72,11 +72,11 @@ function tryDialect(bytes: Uint8Array, from: TextLine, style: CsvDialect): Trial
 }
 
 /** Tells separators from punctuation. In a sentence, a comma is followed by a space or groups a number's digits. */
-function isSeparated(row: readonly string[], { separator, padded }: CsvDialect): boolean {
+function isSeparated(row: readonly string[], { separator, isPadded }: CsvDialect): boolean {
   if (separator === "\t" || separator === "|") return countFilled(row) > 1;
   const isInNumber = (offset: number): boolean =>
     separator === "," && /\d$/.test(row[offset - 1] ?? "") && /^\d{3}\b/.test(row[offset] ?? "");
-  return !padded && row.some((cell, index) => index > 0 && /^\S/.test(cell) && !isInNumber(index));
+  return !isPadded && row.some((cell, index) => index > 0 && /^\S/.test(cell) && !isInNumber(index));
 }
 
 /** Without the extension of a table, it takes tabs or a usual header to split the lines. */
@@ -140,7 +140,7 @@ function feedRows(
   bytes: Uint8Array,
   from: TextLine,
   trial: Trial,
-  { table, take, skipLines }: RowSink,
+  { table, addRow, skipLines }: RowSink,
 ): readonly string[] {
   const { style, titles, header, width } = trial;
   const split = createCellSplitter(style);
@@ -156,7 +156,7 @@ function feedRows(
     if (isBorder(bytes, record, style)) continue;
     rowsToSkip -= 1;
     if (rowsToSkip < 0 && emptyLines > 0) skipLines?.(record.line - emptyLines, emptyLines);
-    if (rowsToSkip < 0 && table.passesOver()) continue;
+    if (rowsToSkip < 0 && table.skipsNextRow()) continue;
     const text = tryDecodeUtf8(bytes, record) ?? rejectEncoding(`Line ${record.line}`, record);
     if (rowsToSkip >= 0) continue;
     const [cells, location] = [split(text), formatRowLocation(table.rows + 1, record.line)];
@@ -166,7 +166,7 @@ function feedRows(
     }
     if (cells.length < width) shortRows.push(location.toLowerCase());
     if (spansRows(text, trial)) mergedLines.push(record.line);
-    take(cells, record.end / bytes.length, record.line);
+    addRow(cells, record.end / bytes.length, record.line);
   }
   const shortRowWarning = `Missing cells were read as empty in ${formatCountedNoun(shortRows.length, "row")} with fewer than ${width} columns, first in ${shortRows[0]}.`;
   const merged = `Quotes join lines that look like separate rows in ${formatCountedNoun(mergedLines.length, "item")}, first in line ${mergedLines[0]}. Check for a stray quote.`;

@@ -19,10 +19,10 @@ import {
 
 /** For example: "Ids: column 1. Texts: none. Vectors: column 2." */
 function describeChosenColumns({ sheet, id, texts, joinsTexts, vector }: ColumnDecision): string {
-  const describeColumn = ({ at, name }: SheetColumn, path: readonly string[] = []) => {
-    if (sheet.fields?.[at]?.place === "key") return "the keys";
+  const describeColumn = ({ index, name }: SheetColumn, path: readonly string[] = []) => {
+    if (sheet.fields?.[index]?.origin === "key") return "the keys";
     const fullName = [...path, name].filter(Boolean).join(".");
-    return fullName ? quoteCell(fullName) : sheet.fields ? "each list" : `column ${at + 1}`;
+    return fullName ? quoteCell(fullName) : sheet.fields ? "each list" : `column ${index + 1}`;
   };
   const path = sheet.fields && vector.length === 1 ? sheet.path : [];
   const endNames = vector
@@ -44,7 +44,7 @@ function createMultiColumnReader(
   location: () => string,
 ): VectorReader {
   const parseNumber = sheet.numberOf ?? parseCellNumber;
-  const columns = vector.map(({ at }) => at);
+  const columns = vector.map(({ index }) => index);
   const values = new Float64Array(columns.length);
   const refuseCell = (cell: unknown, index: number) => {
     const name = sheet.header?.[index];
@@ -75,41 +75,38 @@ function parseId(cell: unknown, location: string): string {
 
 async function readRows(decision: ColumnDecision, choices: VectorReadOptions): Promise<ReadTable> {
   const { sheet, vector, texts, textOf, idSource } = decision;
-  const id = choices.queries === true ? undefined : decision.id?.at;
+  const id = choices.queries === true ? undefined : decision.id?.index;
   const table = new TableBuilder(choices, sheet.rows);
   const list = vector.length === 1 && !isNumeric(vector[0]?.kind) ? vector[0] : undefined;
   let location = "";
   const readVector: VectorReader = list
-    ? (cells) => parseCellVector(cells[list.at], list.packing)
+    ? (cells) => parseCellVector(cells[list.index], list.packing)
     : createMultiColumnReader(decision, choices, () => location);
   const firstVector = list?.cells.map((cell) => parseCellVector(cell, list.packing)).find(isPresentVector);
   const notes = await sheet.feed({
     table,
     choices,
     id,
-    wanted: [...vector, ...texts].map(({ at }) => at).concat(id ?? []),
+    neededColumns: [...vector, ...texts].map(({ index }) => index).concat(id ?? []),
     dimension: list ? (firstVector?.length ?? 0) : vector.length,
-    take(cells, progress, line) {
+    addRow(cells, progress, line) {
       location = formatRowLocation(table.rows + 1, line);
       const values = readVector(cells);
       if (typeof values === "string") rejectFile(`${location}: ${values}.`);
       if (!isPresentVector(values)) return table.leaveOut(location);
       const text = decision.joinsTexts
         ? joinTextCells(cells, texts)
-        : texts.map(({ at }) => textOf(cells[at])).find(Boolean);
-      table.add(
-        { place: location, values, text, id: id === undefined ? undefined : parseId(cells[id], location) },
-        progress,
-      );
+        : texts.map(({ index }) => textOf(cells[index])).find(Boolean);
+      table.add({ location, values, text, id: id === undefined ? undefined : parseId(cells[id], location) }, progress);
     },
   });
   const { isNumbered, ...finishedTable } = table.finish(idSource);
   const rejected = idSource?.areTexts && decision.id ? [decision.id] : texts;
   return {
     ...finishedTable,
-    taken: describeChosenColumns(isNumbered ? { ...decision, id: undefined, texts: rejected } : decision),
+    columnSummary: describeChosenColumns(isNumbered ? { ...decision, id: undefined, texts: rejected } : decision),
     columns: sheet.header?.filter(
-      (name, index) => !sheet.fields || (name !== "" && sheet.fields[index]?.place !== "key"),
+      (name, index) => !sheet.fields || (name !== "" && sheet.fields[index]?.origin !== "key"),
     ),
     notes: [
       ...finishedTable.notes,
@@ -147,7 +144,7 @@ export async function readSheets(sheets: readonly Sheet[], choices: VectorReadOp
     return { ...table, doubt: { message: describeDoubtedColumns(decision.vector), textColumn: undefined } };
   } catch (error) {
     throw error instanceof VectorFileError
-      ? new VectorFileError({ ...error.problem, taken: describeChosenColumns(decision) })
+      ? new VectorFileError({ ...error.problem, columnSummary: describeChosenColumns(decision) })
       : error;
   }
 }

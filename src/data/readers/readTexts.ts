@@ -128,7 +128,7 @@ function chooseIds(survey: SheetSurvey, choices: VectorReadOptions): SheetColumn
 
 /** For example: `Ids: "id". Embedded texts: "question" and "answer".` */
 function describeChoice({ survey, columns, otherTables }: TextChoice, id: SheetColumn | undefined): string {
-  const describe = ({ at, name }: SheetColumn): string => (name ? quoteCell(name) : `column ${at + 1}`);
+  const describe = ({ index, name }: SheetColumn): string => (name ? quoteCell(name) : `column ${index + 1}`);
   const texts = isPlainList(survey)
     ? `each ${survey.sheet.fields ? "string" : "line"}`
     : columns.map(describe).join(" and ");
@@ -147,7 +147,7 @@ function describeUnusedColumns(
   const usedColumns = [...columns, id, ...(hasEmbedding ? numbers : [])];
   const names = rowColumns(survey)
     .filter((column) => !usedColumns.includes(column) && !column.cells.every(isMissing))
-    .map(({ at, name }) => name || `column ${at + 1}`);
+    .map(({ index, name }) => name || `column ${index + 1}`);
   const numbersNote =
     numbers.length > 0 && !hasEmbedding ? " Numbers such as prices are not taken for an embedding." : "";
   return [
@@ -165,7 +165,7 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
     ids,
     texts,
     textColumn,
-    taken: describeChoice(choice, isNumbered ? undefined : id),
+    columnSummary: describeChoice(choice, isNumbered ? undefined : id),
     columns: survey.sheet.header?.filter(Boolean) ?? [],
     notes: [
       ...notes,

@@ -16,20 +16,20 @@ export interface SheetField {
    * Where the field lives: in the row, in an enclosing record, in a parallel list or in a key. Only row fields can hold
    * the vector.
    */
-  readonly place: "row" | "around" | "beside" | "key";
+  readonly origin: "row" | "around" | "beside" | "key";
 }
 
 /** Receives the rows of a sheet. */
 export interface RowSink {
-  readonly table: Pick<TableBuilder, "rows" | "passesOver" | "leaveOut">;
+  readonly table: Pick<TableBuilder, "rows" | "skipsNextRow" | "leaveOut">;
   readonly choices: VectorReadOptions;
-  /** The columns whose cells `take` needs. */
-  readonly wanted: readonly number[];
+  /** The columns whose cells `addRow` needs. */
+  readonly neededColumns: readonly number[];
   readonly id: number | undefined;
   /** The count of numbers in the first vector; 0 when texts are read. */
   readonly dimension: number;
   /** Takes the cells of the next row, by column. `progress` is the part of the file that has been read, from 0 to 1. */
-  take(cells: readonly unknown[], progress: number, line?: number): void;
+  addRow(cells: readonly unknown[], progress: number, line?: number): void;
   /** Counts empty lines from `line` on. They get no row numbers. */
   skipLines?(line: number, count: number): void;
 }
@@ -45,8 +45,10 @@ export interface Sheet {
   readonly firstCells?: readonly unknown[];
   /** Set for formats with named, unordered fields. */
   readonly fields?: readonly SheetField[];
-  /** The format's own id column. If it merely numbers the rows (`counts`), any other id column is preferred. */
-  readonly keys?: { readonly column: number; readonly counts: boolean; readonly mostRepeats: number } | undefined;
+  /** The format's own id column. If it merely numbers the rows (`isRowNumber`), any other id column is preferred. */
+  readonly keys?:
+    | { readonly column: number; readonly isRowNumber: boolean; readonly maxRepeatShare: number }
+    | undefined;
   /**
    * "typed": columns have declared types. "matrix": every list is a vector. "record": a single object rather than a
    * list of rows. "columns": columnar JSON.
@@ -62,7 +64,7 @@ export interface Sheet {
 
 /** A column of a sheet with its first cells. `rank` is the evidence in its name that it holds vectors. */
 export interface SheetColumn {
-  readonly at: number;
+  readonly index: number;
   readonly name: string | undefined;
   readonly cells: readonly unknown[];
   readonly rank: number;

@@ -123,15 +123,15 @@ function matchStatement(bytes: Uint8Array, offset: number): RegExpExecArray | un
 function sheetOf([name, { header, rows }]: readonly [string, DumpedTable]): Sheet {
   const sample = rows.slice(0, SAMPLE_ROWS + 1).map((cells) => cells());
   const width = header?.length ?? sample[0]?.length ?? 0;
-  const feed: Sheet["feed"] = ({ table, take }) => {
+  const feed: Sheet["feed"] = ({ table, addRow }) => {
     for (const [index, cellsOf] of rows.entries()) {
-      if (table.passesOver()) continue;
+      if (table.skipsNextRow()) continue;
       const cells = cellsOf();
       if (cells.length !== width)
         rejectFile(
           `${formatRowLocation(index + 1)} of ${name} has ${formatCountedNoun(cells.length, "column")}, not ${width}.`,
         );
-      take(cells, index / rows.length);
+      addRow(cells, index / rows.length);
     }
     return [];
   };

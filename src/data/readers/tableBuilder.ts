@@ -15,7 +15,7 @@ import {
 
 export interface Row {
   /** The row's location for error messages, such as "Row 7". */
-  readonly place: string;
+  readonly location: string;
   readonly values: ArrayLike<number>;
   /** The row's id; undefined if the file has no ids. */
   readonly id?: string | undefined;
@@ -31,9 +31,9 @@ export interface IdSource {
   readonly areTexts?: boolean;
 }
 
-/** `number` is the zero-based row in the file. `isRepeat` is true if an earlier row has the same id. */
+/** `rowNumber` is the zero-based row in the file. `isRepeat` is true if an earlier row has the same id. */
 interface AcceptedRow {
-  readonly number: number;
+  readonly rowNumber: number;
   readonly id: string;
   readonly text: string;
   readonly norm: number;
@@ -79,7 +79,7 @@ export class TableBuilder {
   readonly #acceptedRows: AcceptedRow[] = [];
   readonly #seenIds = new Set<string>();
   /** For each reason, the location of the first skipped row and the total skipped. */
-  readonly #skippedByReason = new Map<string, { readonly first: string; readonly count: number }>();
+  readonly #skippedByReason = new Map<string, { readonly firstLocation: string; readonly count: number }>();
   /** The error for the first NaN or infinity. Unset if the user chose to skip such rows. */
   #nonFiniteError: string | undefined;
   #vectors = new Float32Array(0);
@@ -95,7 +95,7 @@ export class TableBuilder {
   }
 
   /** True if the next row must be skipped: it is not in the sample, or no more rows fit. The call counts such a row. */
-  passesOver(): boolean {
+  skipsNextRow(): boolean {
     const isSampled = isInSample(this.rows, this.#choices.sample);
     if (isSampled && this.#acceptedRows.length < rowsThatFit(this.#dimension)) return false;
     this.#exceedsLimit ||= isSampled;
@@ -111,30 +111,30 @@ export class TableBuilder {
   }
 
   /** Adds a row. `progress` is the part of the file that has been read, from 0 to 1. */
-  add({ place, values, id, text = "" }: Row, progress = 0): void {
-    if (this.passesOver()) return;
+  add({ location, values, id, text = "" }: Row, progress = 0): void {
+    if (this.skipsNextRow()) return;
     const { queries = false, leavesOutNonFinite = false, onProgress } = this.#choices;
     if (this.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
-    if (values.length !== this.#dimension) this.#setDimension(values.length, place);
-    if (id === "") rejectFile(`${place} has an empty id.`);
+    if (values.length !== this.#dimension) this.#setDimension(values.length, location);
+    if (id === "") rejectFile(`${location} has an empty id.`);
     const largest = largestOf(values);
     if (!Number.isFinite(largest)) {
       const index = Array.from(values).findIndex((value) => !Number.isFinite(value));
-      const problem = `${place}: number ${index + 1} is ${Number.isNaN(values[index]) ? "not a number (NaN)" : "infinite"}.`;
+      const problem = `${location}: number ${index + 1} is ${Number.isNaN(values[index]) ? "not a number (NaN)" : "infinite"}.`;
       if (queries) rejectFile(problem);
       if (!leavesOutNonFinite) this.#nonFiniteError ??= problem;
-      this.#count(NON_FINITE, place);
+      this.#count(NON_FINITE, location);
     } else if (largest === 0) {
-      if (queries) rejectFile(`${place} has only zeros, so it has no direction to compare.`);
-      this.#count(ZEROS, place);
+      if (queries) rejectFile(`${location} has only zeros, so it has no direction to compare.`);
+      this.#count(ZEROS, location);
     } else {
       const rowId = id ?? String(this.rows);
       const isRepeat = this.#seenIds.has(rowId);
-      if (isRepeat) this.#count(REPEAT, place);
+      if (isRepeat) this.#count(REPEAT, location);
       if (id !== undefined) this.#seenIds.add(id);
       const start = this.#reserveRow();
       const norm = scale(values, largest, this.#vectors, start);
-      this.#acceptedRows.push({ number: this.rows, id: rowId, text, isRepeat, norm });
+      this.#acceptedRows.push({ rowNumber: this.rows, id: rowId, text, isRepeat, norm });
     }
     this.rows += 1;
   }
@@ -154,7 +154,7 @@ export class TableBuilder {
     }
     const size = rows.length * dimension;
     const table = {
-      ids: rows.map(({ id, number }) => (isNumbered ? String(number) : id)),
+      ids: rows.map(({ id, rowNumber }) => (isNumbered ? String(rowNumber) : id)),
       texts: rows.map(({ id, text }) => (isNumbered && source?.areTexts ? id : text)),
       norms: Float64Array.from(rows, ({ norm }) => norm),
       vectors: size === this.#vectors.length ? this.#vectors : this.#vectors.slice(0, size),
@@ -171,8 +171,8 @@ export class TableBuilder {
     const { sample } = this.#choices;
     if (sample) yield describeSample(sample, this.#acceptedRows.length, this.rows);
     for (const reason of SKIP_REASONS) {
-      const { first = "", count = 0 } = this.#skippedByReason.get(reason) ?? {};
-      if (count > 0) yield describeSkippedRows(reason, count, first);
+      const { firstLocation = "", count = 0 } = this.#skippedByReason.get(reason) ?? {};
+      if (count > 0) yield describeSkippedRows(reason, count, firstLocation);
     }
   }
 
@@ -189,8 +189,8 @@ export class TableBuilder {
   }
 
   #count(reason: string, location: string): void {
-    const { first = location, count = 0 } = this.#skippedByReason.get(reason) ?? {};
-    this.#skippedByReason.set(reason, { first, count: count + 1 });
+    const { firstLocation = location, count = 0 } = this.#skippedByReason.get(reason) ?? {};
+    this.#skippedByReason.set(reason, { firstLocation, count: count + 1 });
   }
 
   /** Sets the dimension from the first vector, and rejects a later vector of another length. */

@@ -25,7 +25,7 @@ export function readCellText(cell: unknown): string | undefined {
 
 /** The text of a row: its filled cells, each on a new line, with the same line endings in every file. */
 export function joinTextCells(cells: readonly unknown[], columns: readonly SheetColumn[]): string {
-  const texts = columns.map(({ at }) => readCellText(cells[at]));
+  const texts = columns.map(({ index }) => readCellText(cells[index]));
   return texts
     .filter(Boolean)
     .join("\n")
@@ -66,7 +66,7 @@ export function formatTextColumns(
   choices: VectorReadOptions,
 ): string | undefined {
   if (isPlainList(survey)) return undefined;
-  const spellings = [columns.map(({ at, name }) => name || at + 1), columns.map(({ at }) => at + 1)];
+  const spellings = [columns.map(({ index, name }) => name || index + 1), columns.map(({ index }) => index + 1)];
   return spellings
     .map((parts) => parts.join("+"))
     .find((requestedNames) => {
@@ -110,8 +110,8 @@ function listTextColumns({ columns }: SheetSurvey): readonly SheetColumn[] {
 
 /** Finds a column of real ids. Unlike beside vectors, a title does not qualify just because it is unique. */
 export function guessTextIdColumn(survey: SheetSurvey): SheetColumn | undefined {
-  const mayBeId = ({ name = "-", cells, at }: SheetColumn): boolean =>
-    (isIdName(name) || at === survey.sheet.keys?.column) &&
+  const mayBeId = ({ name = "-", cells, index }: SheetColumn): boolean =>
+    (isIdName(name) || index === survey.sheet.keys?.column) &&
     !/^words?$/i.test(name) &&
     shareOfCells(cells, (text) => countWords(text) > (/\d/.test(text) ? 2 : 1)) < 0.5;
   const [firstColumn, secondColumn] = survey.columns;
@@ -122,7 +122,7 @@ export function guessTextIdColumn(survey: SheetSurvey): SheetColumn | undefined 
   const { id } = guessIdColumn({ ...survey, columns });
   if (id !== undefined && mayBeId(id)) return id;
   const areCodes = isNumeric(firstColumn.kind)
-    ? firstColumn.kind === "integer" && (!firstColumn.name || profileColumn(firstColumn.cells).counting)
+    ? firstColumn.kind === "integer" && (!firstColumn.name || profileColumn(firstColumn.cells).isCounter)
     : holdsHashes(firstColumn) ||
       shareOfCells(firstColumn.cells, (text) => /^[a-z][a-z_-]*\d[\w.-]*$/i.test(text)) === 1;
   const isContent = isQuantityName(firstColumn.name) || /name|title|question|text/i.test(firstColumn.name ?? "");
@@ -135,8 +135,8 @@ function findNamedColumn(
   names: readonly string[],
 ): SheetColumn | undefined {
   // The name of a group of rows comes after their own headings. A question, with rank 0, still heads its answers.
-  const rank = ({ name, at }: SheetColumn): number =>
-    rankColumnName(name, names) * (sheet.fields?.[at]?.place === "around" ? names.length * 2 : 1);
+  const rank = ({ name, index }: SheetColumn): number =>
+    rankColumnName(name, names) * (sheet.fields?.[index]?.origin === "around" ? names.length * 2 : 1);
   return columns.filter((column) => Number.isFinite(rank(column))).toSorted((a, b) => rank(a) - rank(b))[0];
 }
 

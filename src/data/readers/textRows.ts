@@ -30,17 +30,17 @@ export interface TextRows {
 }
 
 interface TextRow {
-  readonly number: number;
-  readonly place: string;
+  readonly rowNumber: number;
+  readonly location: string;
   readonly id: string;
   readonly text: string;
 }
 
 function findIdProblem(rows: readonly TextRow[], column: SheetColumn): string | undefined {
   const seenIds = new Set<string>();
-  for (const { id, place } of rows) {
+  for (const { id, location } of rows) {
     if (id === "" || seenIds.has(id))
-      return `${describeColumn(column)} ${id === "" ? "is empty" : `repeats ${quoteCell(id)}`} in ${place.toLowerCase()}`;
+      return `${describeColumn(column)} ${id === "" ? "is empty" : `repeats ${quoteCell(id)}`} in ${location.toLowerCase()}`;
     seenIds.add(id);
   }
   return undefined;
@@ -72,7 +72,7 @@ export async function readTextRows(
   };
   const table: RowSink["table"] = {
     rows: 0,
-    passesOver() {
+    skipsNextRow() {
       if (isInSample(table.rows, sample) && !exceedsLimit) return false;
       table.rows += 1;
       return true;
@@ -87,19 +87,20 @@ export async function readTextRows(
   const sheetNotes = await sheet.feed({
     table,
     choices,
-    id: id?.at,
-    wanted: columns.concat(id ?? []).map(({ at }) => at),
+    id: id?.index,
+    neededColumns: columns.concat(id ?? []).map(({ index }) => index),
     dimension: 0,
     skipLines: (line, count) => skip(`Line ${line}`, count),
-    take(cells, progress, line) {
-      if (table.passesOver()) return;
+    addRow(cells, progress, line) {
+      if (table.skipsNextRow()) return;
       if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
       const [location, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns)];
-      for (const { at } of columns) if (readCellText(cells[at]) === undefined) unreadable.push(location.toLowerCase());
+      for (const { index } of columns)
+        if (readCellText(cells[index]) === undefined) unreadable.push(location.toLowerCase());
       if (!hasWords(text)) return table.leaveOut(queries && line ? `Line ${line}` : location);
       characters += text.length;
       if (characters > MAX_TOTAL_CHARACTERS) rejectTooMuchText(location, rows.length);
-      rows.push({ number: table.rows, place: location, text, id: (id && cellLabel(cells[id.at])?.trim()) ?? "" });
+      rows.push({ rowNumber: table.rows, location, text, id: (id && cellLabel(cells[id.index])?.trim()) ?? "" });
       exceedsLimit = rows.length > MAX_ROWS;
       table.rows += 1;
     },
@@ -121,7 +122,7 @@ export async function readTextRows(
     ...sheetNotes,
   ].filter((note) => typeof note === "string");
   return {
-    ids: rows.map((row) => (isNumbered ? String(row.number) : row.id)),
+    ids: rows.map((row) => (isNumbered ? String(row.rowNumber) : row.id)),
     texts: rows.map(({ text }) => text),
     notes,
     isNumbered,

@@ -105,7 +105,7 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
     isLegacy ? legacyCellKind : kindForSplitting,
     choices.model === undefined,
   );
-  const split = createCellSplitter(isLegacy ? { ...style, padded: false } : style);
+  const split = createCellSplitter(isLegacy ? { ...style, isPadded: false } : style);
   const [isSpaced, blankBytes] = [style.separator === " ", [...WHITESPACE_BYTES, style.separator.charCodeAt(0)]];
   let emptyRowCount = 0;
   /** The first records, without drawn lines and rows that a spreadsheet has emptied. */
@@ -163,18 +163,18 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
       );
     rejectFile(`${location} has ${formatCountedNoun(cellCount, "column")}; the other rows have ${width}.`);
   };
-  const feed = ({ table, id, take }: RowSink) => {
+  const feed = ({ table, id, addRow }: RowSink) => {
     let [rowsToSkip, comments] = [skip, preamble.comments.length - Number(layout.isCommented)];
     for (const record of records()) {
       rowsToSkip -= 1;
       // A line with `#` may be a comment, so it must not be counted as a row of the sample before it is parsed.
       const isMarked = bytes[record.start] === NUMBER_SIGN;
-      if (rowsToSkip >= 0 || (!isMarked && table.passesOver())) continue;
+      if (rowsToSkip >= 0 || (!isMarked && table.skipsNextRow())) continue;
       const rawCells = cellsOf(record, table.rows);
       const cells = fitToWidth(rawCells, record.start);
       if (cells === undefined && rawCells[0]?.startsWith("#")) comments += 1;
-      else if (isMarked && table.passesOver()) continue;
-      else if (cells !== undefined) take(cells, record.end / bytes.length, record.line);
+      else if (isMarked && table.skipsNextRow()) continue;
+      else if (cells !== undefined) addRow(cells, record.end / bytes.length, record.line);
       else refuseWidth(formatRowLocation(table.rows + 1, record.line), rawCells.length, Number(id === 0 || hasWords));
     }
     if (counts !== undefined) checkCounts(counts, table.rows, bytes);
@@ -195,7 +195,7 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
     width,
     sample: fittedRows.length > 0 ? fittedRows : rows,
     firstCells,
-    keys: hasWords ? { column: 0, counts: false, mostRepeats: LENIENT_DUPLICATE_SHARE } : undefined,
+    keys: hasWords ? { column: 0, isRowNumber: false, maxRepeatShare: LENIENT_DUPLICATE_SHARE } : undefined,
     rows: firstCells.length,
     numberOf: hasDecimalCommas ? numberWithComma : undefined,
     feed,

@@ -39,38 +39,39 @@ export async function createTypedSheet({ names, rows, pandas = "", notes, read }
     );
     // A group that is missing in some rows is no cell of its own.
     if (paths.size > 1) paths.delete("");
-    return [...paths.values()].map((path) => ({ at: columnIndex, path, name: [name, ...path].join(".") }));
+    return [...paths.values()].map((path) => ({ index: columnIndex, path, name: [name, ...path].join(".") }));
   });
   const header = columns.map(({ name }) => name);
-  const sample = sampleRows.map((row) => columns.map(({ at, path }) => cellAt(row[at], path)));
+  const sample = sampleRows.map((row) => columns.map(({ index: at, path }) => cellAt(row[at], path)));
   const mayBeIds = sampleRows.some(([cell]) => typeof cell !== "object" && cellLabel(cell) !== undefined);
   // pandas stores its index as a column, unless it only counts the rows.
   const index = header.indexOf(/"index_columns":\s*\["([^"]+)"\]/.exec(pandas)?.[1] ?? "\0");
-  const counts = typeof sample[0]?.[index] !== "string" || header.some((name) => name.trim().toLowerCase() === "id");
+  const isRowNumber =
+    typeof sample[0]?.[index] !== "string" || header.some((name) => name.trim().toLowerCase() === "id");
   return {
     header,
     width: header.length,
     sample,
     firstCells: mayBeIds ? (await firstRows([0], MAX_ROWS)).map(([cell]) => cell) : [],
-    keys: index < 0 ? undefined : { column: index, counts, mostRepeats: STRICT_DUPLICATE_SHARE },
+    keys: index < 0 ? undefined : { column: index, isRowNumber, maxRepeatShare: STRICT_DUPLICATE_SHARE },
     form: "typed",
     rows,
-    async feed({ table, wanted, dimension, choices, take }) {
+    async feed({ table, neededColumns, dimension, choices, addRow }) {
       checkSize(rows, dimension, choices);
       const neededRows = choices.sample && "first" in choices.sample ? Math.min(rows, choices.sample.first) : rows;
       const columnIndexes = isReadAtOnce
         ? [...names.keys()]
-        : [...new Set(wanted.map((column) => columns[column]?.at ?? 0))];
-      const positions = columns.map(({ at }) => columnIndexes.indexOf(at));
+        : [...new Set(neededColumns.map((column) => columns[column]?.index ?? 0))];
+      const positions = columns.map(({ index: at }) => columnIndexes.indexOf(at));
       const cells = header.map((): unknown => undefined);
       const takeRow = (cellsOf: () => readonly unknown[]) => {
-        if (table.passesOver()) return;
+        if (table.skipsNextRow()) return;
         const row = cellsOf();
-        for (const column of wanted) {
+        for (const column of neededColumns) {
           const cell = row[positions[column] ?? 0];
           cells[column] = typeof cell === "object" ? cellAt(cell, columns[column]?.path ?? []) : cell;
         }
-        take(cells, table.rows / rows);
+        addRow(cells, table.rows / rows);
       };
       if (isReadAtOnce) for (const row of loadedRows) takeRow(() => row);
       else await read(columnIndexes, neededRows, takeRow);

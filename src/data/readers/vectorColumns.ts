@@ -30,7 +30,7 @@ const ONLY_INTEGERS_MESSAGE = "Only integers were found, and they may not be vec
 
 /** The columns that may hold a vector or a part of it. */
 export function rowColumns({ sheet, columns }: SheetSurvey): readonly SheetColumn[] {
-  return columns.filter(({ at }) => (sheet.fields?.[at]?.place ?? "row") === "row");
+  return columns.filter(({ index }) => (sheet.fields?.[index]?.origin ?? "row") === "row");
 }
 
 /** The columns with one number in each cell. */
@@ -153,13 +153,13 @@ export function findVectorCandidates(survey: SheetSurvey, id: SheetColumn | unde
 /** Formats a column name, or a range such as "v0-v383", as the user would type it. */
 export function formatColumnRange(columns: readonly SheetColumn[]): string {
   const endColumns = columns.filter((_, index) => index === 0 || index === columns.length - 1);
-  return endColumns.map(({ at, name }) => name ?? String(at + 1)).join("-");
+  return endColumns.map(({ index, name }) => name ?? String(index + 1)).join("-");
 }
 
 /** Rejects the file and asks the user to choose, naming each candidate by its shortest unique suffix. */
 function askForVector(candidates: readonly VectorCandidate[], reason: string): never {
   const nameOptions = candidates.map(({ survey: { sheet }, vector }) => {
-    const fieldNames = vector.length === 1 ? sheet.fields?.[vector[0]?.at ?? 0]?.names : undefined;
+    const fieldNames = vector.length === 1 ? sheet.fields?.[vector[0]?.index ?? 0]?.names : undefined;
     const names = [...(sheet.path ?? []), ...(fieldNames ?? [formatColumnRange(vector)])];
     return names.map((_, index) => names.slice(-1 - index).join("."));
   });

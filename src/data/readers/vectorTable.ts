@@ -24,7 +24,7 @@ export interface ReadProblem {
   /** One sentence that names the row (from 1) or the byte (from 0). */
   readonly message: string;
   /** Describes the chosen id, text and vector columns, if they were chosen before the error. */
-  readonly taken?: string;
+  readonly columnSummary?: string;
   /** Columns to offer when the user has to say which holds the vectors. */
   readonly columns?: readonly string[];
   /** Possible samples, if the file has more rows than can be loaded. */
@@ -49,7 +49,7 @@ export interface EmbeddingDoubt {
 export interface ReadTable {
   readonly table: VectorTable;
   /** One line on the columns with the ids, texts and vectors; undefined if the format leaves no choice. */
-  readonly taken?: string | undefined;
+  readonly columnSummary?: string | undefined;
   /** All column or field names, so that the user can override the choice. */
   readonly columns?: readonly string[] | undefined;
   /** Sentences about guesses and rows that were omitted, for the preview or standard error. */
@@ -90,8 +90,8 @@ export function rejectFile(message: string, details: Omit<ReadProblem, "message"
   throw new VectorFileError({ message, ...details });
 }
 
-export function formatReadProblem({ message, taken }: ReadProblem): string {
-  return taken === undefined ? message : `${message} ${taken}`;
+export function formatReadProblem({ message, columnSummary }: ReadProblem): string {
+  return columnSummary === undefined ? message : `${message} ${columnSummary}`;
 }
 
 /** The first line of an error's message, for use inside a sentence. */

@@ -1,7 +1,7 @@
 /** Exports any run as a scenario file that reproduces it exactly. */
 
 import { createHash, feedInteger, type HashText, hashText } from "../../base/hash.ts";
-import { later, type Micros, ZERO } from "../../base/units.ts";
+import { type Micros, maxTime, ZERO } from "../../base/units.ts";
 import { feedCanonical, feedTimed } from "../../model/cluster/hashInput.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig, WorkloadConfig } from "../../model/protocol/config/config.ts";
@@ -151,7 +151,7 @@ export function runToScenario(
 
 /** Returns the time of the last command, or `endTime` if that is later. */
 export function latestCommandTime(commands: readonly Pick<TimedCommand, "at">[], endTime: Micros): Micros {
-  return commands.reduce((end, { at }) => later(end, at), endTime);
+  return commands.reduce((end, { at }) => maxTime(end, at), endTime);
 }
 
 /** Digest of a run's configuration and commands. Two runs with the same digest have the same history. */

@@ -69,8 +69,8 @@ export interface ScenarioOverrides {
 /** A value, or one line with the path and value of the wrong option. */
 export type ScenarioResult<Value> =
   | { readonly ok: true; readonly value: Value }
-  /** `wanted` is set when the file is correct, but a vector file has to be opened first. */
-  | { readonly ok: false; readonly problem: string; readonly wanted?: RequiredDataset };
+  /** `missingDataset` is set when the file is correct, but a vector file has to be opened first. */
+  | { readonly ok: false; readonly problem: string; readonly missingDataset?: RequiredDataset };
 
 function failed(problem: string): { readonly ok: false; readonly problem: string } {
   return { ok: false, problem };
@@ -129,13 +129,18 @@ const MAX_FIRST_ACTION_TIME = seconds(6.5);
 export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides = {}): ScenarioResult<Scenario> {
   const missingData = findMissingDataFile(file);
   if (missingData !== undefined)
-    return { ok: false, problem: describeMissingDataFile(missingData), wanted: missingData };
+    return { ok: false, problem: describeMissingDataFile(missingData), missingDataset: missingData };
   const config = buildRunConfig(file, choices.seed);
   const until = choices.until ?? scenarioEndTime(file);
   const { inclusive = false } = file;
   // Only the app writes `inclusive`. Saved runs must always open, so impossible actions in them are omitted.
   const { leavesOut = inclusive, goesOn } = choices;
-  const commandsResult = actionsToCommands(file.actions ?? [], config, { until, inclusive, leavesOut, goesOn });
+  const commandsResult = actionsToCommands(file.actions ?? [], config, {
+    until,
+    inclusive,
+    omitsImpossible: leavesOut,
+    continuesPastEnd: goesOn,
+  });
   if (!commandsResult.ok) return failed(formatScenarioProblem(commandsResult.problem));
   const buttonProblem = leavesOut ? undefined : validateLessonButtons(file, config);
   if (buttonProblem !== undefined) return failed(formatScenarioProblem(buttonProblem));

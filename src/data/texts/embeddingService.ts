@@ -8,10 +8,10 @@ import type { EmbeddedFile, TextFile } from "./textFile.ts";
 /** Names the error of a runtime that did not start. An error's class does not survive a crossing between threads. */
 export const MODEL_START_ERROR_NAME = "ModelStartError";
 
-/** `share` runs from 0 to 1 in each step. */
+/** `fraction` runs from 0 to 1 in each step. */
 export type EmbeddingProgress =
-  | { readonly step: "model"; readonly share: number }
-  | { readonly step: "texts"; readonly share: number; readonly secondsLeft: number | undefined };
+  | { readonly step: "model"; readonly fraction: number }
+  | { readonly step: "texts"; readonly fraction: number; readonly secondsLeft: number | undefined };
 
 export type OnEmbeddingProgress = (progress: EmbeddingProgress) => void;
 

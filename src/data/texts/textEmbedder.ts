@@ -11,7 +11,7 @@ export interface TextEmbedding {
   /** Has unit length. */
   readonly vector: Float32Array;
   /** True if the embedder read only the beginning of the text. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 export interface TextEmbedder {
@@ -30,6 +30,6 @@ export const lexicalEmbedder: TextEmbedder = {
   async embed(text: string): Promise<TextEmbedding> {
     const embeddingResult = embedText(text);
     if (!embeddingResult.ok) throw new Error(embeddingResult.message);
-    return { vector: embeddingResult.vector, isCut: false };
+    return { vector: embeddingResult.vector, isTruncated: false };
   },
 };

@@ -10,7 +10,7 @@ export interface TextFile {
   readonly ids: readonly string[];
   readonly texts: readonly string[];
   /** One line on where the ids and the texts come from. */
-  readonly taken: string;
+  readonly columnSummary: string;
   /** All column names. */
   readonly columns: readonly string[];
   /** Sentences about guesses and omitted rows. */
@@ -24,7 +24,7 @@ export function toTextFile({ data, ids, texts }: LoadedTable): TextFile {
     source,
     ids,
     texts,
-    taken: "The texts are embedded again, as they are in the file.",
+    columnSummary: "The texts are embedded again, as they are in the file.",
     columns: [],
     notes: [],
   };
@@ -33,7 +33,7 @@ export function toTextFile({ data, ids, texts }: LoadedTable): TextFile {
 export interface EmbeddedFile {
   readonly table: LoadedTable;
   /** The number of texts of which only the beginning was embedded. */
-  readonly cutCount: number;
+  readonly truncatedCount: number;
 }
 
 /** `onProgress` receives the number of texts that are done. */
@@ -46,18 +46,18 @@ export async function embedTextFile(
   const vectors = new Float32Array(texts.length * dimension);
   let truncatedCount = 0;
   for (const [row, text] of texts.entries()) {
-    const { vector, isCut } = await embedder.embed(text);
+    const { vector, isTruncated } = await embedder.embed(text);
     vectors.set(vector, row * dimension);
-    if (isCut) truncatedCount += 1;
+    if (isTruncated) truncatedCount += 1;
     onProgress?.(row + 1);
   }
   const content = { ids, texts, vectors };
   const digest = digestOfTable(content, dimension);
   const data = { ...source, digest, rows: ids.length, dimension, embedder: embedder.name };
-  return { table: { data, ...content }, cutCount: truncatedCount };
+  return { table: { data, ...content }, truncatedCount };
 }
 
-export function describeCutTexts(truncatedCount: number): string | undefined {
+export function describeTruncatedTexts(truncatedCount: number): string | undefined {
   if (truncatedCount === 0) return undefined;
   const texts = truncatedCount === 1 ? "1 long text was" : `${truncatedCount.toLocaleString("en-US")} long texts were`;
   return `${texts} cut: the model reads only the first 256 tokens, about 200 words.`;

@@ -1,5 +1,5 @@
 /** The rules for one probe. They need only what clients know, so they hold for real servers too. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import {
   INITIAL_VERSION,
   type ItemRecord,
@@ -15,7 +15,7 @@ function findDueWrite({ writes }: ItemRecord, dueBy: number): WriteRecord | unde
 
 export function isExpected(item: ItemRecord, dueBy: number): boolean {
   const dueWrite = findDueWrite(item, dueBy);
-  return dueWrite === undefined ? item.isInitial : !dueWrite.deletes;
+  return dueWrite === undefined ? item.isInitial : !dueWrite.isDelete;
 }
 
 /**
@@ -28,7 +28,7 @@ export function judgeItem(item: ItemRecord, shownVersion: string | null, at: num
     sentAt <= at && (dueWrite === undefined || acknowledgedAt === null || acknowledgedAt >= dueWrite.sentAt);
   if (shownVersion === null) {
     const mayBeAbsent =
-      (!dueWrite && !item.isInitial) || item.writes.some((write) => write.deletes && isAcceptable(write));
+      (!dueWrite && !item.isInitial) || item.writes.some((write) => write.isDelete && isAcceptable(write));
     return mayBeAbsent ? undefined : "missing";
   }
   if (dueWrite === undefined) return undefined;
@@ -36,7 +36,7 @@ export function judgeItem(item: ItemRecord, shownVersion: string | null, at: num
   const isSuperseded =
     shownVersion === INITIAL_VERSION || (source?.acknowledgedAt ?? dueWrite.sentAt) < dueWrite.sentAt;
   if (!isSuperseded) return undefined;
-  return dueWrite.deletes ? "deleted" : "outdated";
+  return dueWrite.isDelete ? "deleted" : "outdated";
 }
 
 /** True if a write to the item was sent or acknowledged between `dueBy` and `at`, or was on its way throughout. */
@@ -50,6 +50,6 @@ export function doAnswersDiffer(items: readonly ItemRecord[], probe: ShardProbe,
   return probe.items.some(
     (position, column) =>
       otherReplicas.some(({ versions }) => versions[column] !== firstReplica?.versions[column]) &&
-      !isBeingWritten(present(items[position], "a probed item"), at, dueBy),
+      !isBeingWritten(assertDefined(items[position], "a probed item"), at, dueBy),
   );
 }

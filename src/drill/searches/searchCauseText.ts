@@ -140,9 +140,9 @@ function listReasons(trial: FailureTrial, config: RunConfig): readonly Reason[] 
 /** The cause of the run's worst finding on searches, and the options that it blames. */
 export function blameSearches(
   trial: FailureTrial,
-  { setup, tested }: DrillColumn,
+  { setup, testedSetup }: DrillColumn,
 ): Pick<TrialExplanation, "cause" | "blamed"> {
-  const sentences = listReasons(trial, configOfSetup(tested)).map((reason) =>
+  const sentences = listReasons(trial, configOfSetup(testedSetup)).map((reason) =>
     stateReason("searches", reason, presetOfSetup(setup)),
   );
   return {

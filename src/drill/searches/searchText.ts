@@ -1,7 +1,7 @@
 /** The findings on searches in words, for the page, the terminal and Markdown alike. */
 
 import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
-import { between, earlier, toSeconds } from "../../base/units.ts";
+import { minTime, timeBetween, toSeconds } from "../../base/units.ts";
 import { areSearchesOnlyLate, describeCount, formatRange } from "../cellResult.ts";
 import type { CellResult, Range, TrialSearches } from "../drillTypes.ts";
 import { FAILURES } from "../failureTable.ts";
@@ -128,10 +128,10 @@ function describeWrongAnswers({
   }
   const { spans, faultAt, endsAt } = worst.searches;
   const wrongSince = spans.reduce(
-    (earliest, { state, from, to }) => (state === "wrong" && to === null ? earlier(earliest, from) : earliest),
+    (earliest, { state, from, to }) => (state === "wrong" && to === null ? minTime(earliest, from) : earliest),
     endsAt,
   );
-  const value = `From ${formatNumber(toSeconds(between(faultAt, wrongSince)))} s on`;
+  const value = `From ${formatNumber(toSeconds(timeBetween(faultAt, wrongSince)))} s on`;
   return { value, remark: Number.isFinite(wrongSeconds.min) ? "in some runs" : remark, tone: "loss" };
 }
 

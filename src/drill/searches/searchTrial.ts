@@ -1,7 +1,7 @@
 /** Probes a scripted run from its fault on, and continues the run until its searches can be judged. */
 
 import { clientIds, nameOf } from "../../base/ids.ts";
-import { after, later, type Micros, micros, seconds, toSeconds } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, seconds, toSeconds } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { Probe } from "../../model/protocol/search/searchRecords.ts";
 import { SearchMeter } from "../../model/report/searchMeter.ts";
@@ -55,7 +55,7 @@ export class SearchTrial {
     this.#faultAt = script.now;
     this.#baselineAnswers = countAnswers(this.#meter.peek());
     let restarts = countRestarts(script);
-    script.repeat(after(script.now, micros(PROBE_INTERVAL / 2)), PROBE_INTERVAL, () => {
+    script.repeat(addTime(script.now, micros(PROBE_INTERVAL / 2)), PROBE_INTERVAL, () => {
       this.#meter.probe();
       const previousRestarts = restarts;
       restarts = countRestarts(script);
@@ -70,7 +70,7 @@ export class SearchTrial {
   ): Omit<TrialSearches, "scenario"> {
     const { cluster, workload } = this.#script.config;
     const conditions: SearchConditions = {
-      ...(repairAt === undefined ? { repairAt: later(this.#faultAt, this.#restartedAt) } : { repairAt, faultLength }),
+      ...(repairAt === undefined ? { repairAt: maxTime(this.#faultAt, this.#restartedAt) } : { repairAt, faultLength }),
       grace,
       clientTimeout: workload.clientTimeout,
       searchInterval: seconds(workload.clients / workload.searchesPerSecond),

@@ -1,5 +1,5 @@
 /** Finds the wrong answers of one probe, and how bad they are. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import type {
   ItemRecord,
@@ -37,7 +37,7 @@ export function listWrongAnswers(
     for (const from of probe.replicas) {
       let flaws: Record<Flaw, ItemRecord[]> | undefined;
       from.versions.forEach((shownVersion, column) => {
-        const item = present(items[shard]?.[probe.items[column] ?? -1], "a probed item");
+        const item = assertDefined(items[shard]?.[probe.items[column] ?? -1], "a probed item");
         const flaw = judgeItem(item, shownVersion, at, at - grace);
         if (flaw === undefined) return;
         flaws ??= { missing: [], deleted: [], outdated: [] };
@@ -46,9 +46,9 @@ export function listWrongAnswers(
       if (flaws !== undefined) answers.push({ at, shard, from, ...flaws });
     }
     if (probe.omittedBy === undefined) continue;
-    const missing = present(items[shard], "a shard").filter((item) => judgeItem(item, null, at, at - grace));
+    const missing = assertDefined(items[shard], "a shard").filter((item) => judgeItem(item, null, at, at - grace));
     if (missing.length === 0) continue;
-    const { replica } = present(probe.replicas[0], "a replica of an omitted shard");
+    const { replica } = assertDefined(probe.replicas[0], "a replica of an omitted shard");
     for (const from of probe.omittedBy)
       answers.push({ at, shard, from: { ...from, replica }, missing, deleted: [], outdated: [], isOmitted: true });
   }
@@ -56,7 +56,7 @@ export function listWrongAnswers(
 }
 
 export function doReplicasDiffer({ items }: SearchRecords, { at, shards }: Probe, grace: Micros): boolean {
-  return shards.some((probe, shard) => doAnswersDiffer(present(items[shard], "a shard"), probe, at, at - grace));
+  return shards.some((probe, shard) => doAnswersDiffer(assertDefined(items[shard], "a shard"), probe, at, at - grace));
 }
 
 export function countWrongItems(answers: readonly WrongAnswer[]): number {
@@ -82,7 +82,7 @@ export function pickExample(answer: WrongAnswer, grace: Micros): WrongAnswerExam
   const isPlain = (item: ItemRecord): boolean =>
     !isBeingWritten(item, at, at - grace) &&
     item.writes.every((write) => write.acknowledgedAt !== null && !write.isLost);
-  const { item, flaw } = present(
+  const { item, flaw } = assertDefined(
     candidates.find((candidate) => isPlain(candidate.item)) ?? candidates[0],
     "a wrong item",
   );

@@ -14,10 +14,10 @@ import type { Suggestion } from "./suggestionTypes.ts";
 
 /** Looks at both fault lengths. */
 function inAnyFailure(
-  { original, judged, own }: Suggestion,
+  { original, judgedColumn, ownColumn }: Suggestion,
   test: (changed: DrillColumn, failure: FailureId) => boolean,
 ): boolean {
-  return [...new Set([judged, own])].some((changed) => original.cells.some(({ id }) => test(changed, id)));
+  return [...new Set([judgedColumn, ownColumn])].some((changed) => original.cells.some(({ id }) => test(changed, id)));
 }
 
 function worsens(aspect: Aspect, original: DrillColumn, changed: DrillColumn, failure: FailureId): boolean {
@@ -43,8 +43,8 @@ export function losesMoreData(suggestion: Suggestion): boolean {
 
 /** True even if no run lost anything. */
 export function canLoseMoreData(suggestion: Suggestion): boolean {
-  const { original, own } = suggestion;
-  const [originalCluster, changedCluster] = [readConfig(original).cluster, readConfig(own).cluster];
+  const { original, ownColumn } = suggestion;
+  const [originalCluster, changedCluster] = [readConfig(original).cluster, readConfig(ownColumn).cluster];
   return (
     HAZARDS.some((hazard) => mayLoseWrites(changedCluster, hazard) && !mayLoseWrites(originalCluster, hazard)) ||
     losesMoreData(suggestion) ||

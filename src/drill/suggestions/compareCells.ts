@@ -1,6 +1,6 @@
 /** Decides in which respects a changed cluster does better or worse than the original in one failure. */
 
-import { between, toSeconds } from "../../base/units.ts";
+import { timeBetween, toSeconds } from "../../base/units.ts";
 import type { FailureId } from "../../data/databases/failures.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { harmsSearches, hasLoss } from "../cellResult.ts";
@@ -27,9 +27,9 @@ const SHORT_OUTAGE = { seconds: 0.2, share: 0.33 };
 /** All cells are compared again whenever a result arrives. */
 const configs = new WeakMap<ClusterSetup, RunConfig>();
 
-export function readConfig({ tested }: DrillColumn): RunConfig {
-  const config = configs.get(tested) ?? configOfSetup(tested);
-  configs.set(tested, config);
+export function readConfig({ testedSetup }: DrillColumn): RunConfig {
+  const config = configs.get(testedSetup) ?? configOfSetup(testedSetup);
+  configs.set(testedSetup, config);
   return config;
 }
 
@@ -67,7 +67,7 @@ function measureOutageGain(before: CellResult | undefined, after: CellResult): n
     (slowest.outage?.phases ?? [])
       .filter(({ kind }) => kind === "nextWrite")
       .reduce(
-        (remaining, { from, to }) => remaining - toSeconds(between(from, to)),
+        (remaining, { from, to }) => remaining - toSeconds(timeBetween(from, to)),
         slowest.figures.writeOutageSeconds,
       );
   return (

@@ -19,7 +19,7 @@ import { isOnlyRealDamage } from "./lastingDamage.ts";
 interface EvidenceRule {
   readonly aspects: readonly SearchAspect[];
   readonly discards: "gains" | "gainsAndHarms";
-  readonly when: (pair: CellPair, writes: Gains<WriteAspect>) => boolean;
+  readonly appliesIf: (pair: CellPair, writes: Gains<WriteAspect>) => boolean;
 }
 
 function countSpareReplicas({ replicaCount, writeQuorum }: ClusterConfig): number {
@@ -39,7 +39,7 @@ const EVIDENCE_RULES: Readonly<Record<string, EvidenceRule>> = {
   "A replica cannot fall behind writes that are refused": {
     aspects: SEARCH_ASPECTS,
     discards: "gains",
-    when: ({ before, after }, { recovery, outage }) =>
+    appliesIf: ({ before, after }, { recovery, outage }) =>
       recovery < 0 ||
       outage < 0 ||
       measureGain(before?.failedWrites.max ?? 0, after.failedWrites.max, NOTABLE_WRITES) < 0,
@@ -47,19 +47,19 @@ const EVIDENCE_RULES: Readonly<Record<string, EvidenceRule>> = {
   "No answer has to show a write that is lost": {
     aspects: CORRECTNESS_ASPECTS,
     discards: "gains",
-    when: (_, { loss }) => loss < 0,
+    appliesIf: (_, { loss }) => loss < 0,
   },
   "A larger quorum that leaves out failed replicas keeps them up to date only by chance": {
     aspects: CORRECTNESS_ASPECTS,
     discards: "gains",
-    when: ({ original, changed }) =>
+    appliesIf: ({ original, changed }) =>
       metadataOf(changed.cluster)?.excludeAfter !== undefined &&
       countSpareReplicas(changed.cluster) < countSpareReplicas(original.cluster),
   },
   "A warning that gives way to a risk of lost writes is not resolved": {
     aspects: ["damage"],
     discards: "gains",
-    when: ({ before, original, changed }) =>
+    appliesIf: ({ before, original, changed }) =>
       isOnlyRealDamage(before) &&
       mayLoseWrites(changed.cluster, "isolation") &&
       !mayLoseWrites(original.cluster, "isolation"),
@@ -67,7 +67,7 @@ const EVIDENCE_RULES: Readonly<Record<string, EvidenceRule>> = {
   "Another layout changes only which clients wait for a silent replica": {
     aspects: ["searchRecovery", "searchOutage"],
     discards: "gainsAndHarms",
-    when: ({ before, after, original, changed }, { recovery }) =>
+    appliesIf: ({ before, after, original, changed }, { recovery }) =>
       recovery === 0 &&
       original.cluster.replicaCount > 1 &&
       !deepEqual(readLayout(original), readLayout(changed)) &&
@@ -80,7 +80,7 @@ export function createEvidenceFilter(
   pair: CellPair,
   writes: Gains<WriteAspect>,
 ): (aspect: SearchAspect, gain: number) => number {
-  const rules = Object.values(EVIDENCE_RULES).filter(({ when }) => when(pair, writes));
+  const rules = Object.values(EVIDENCE_RULES).filter(({ appliesIf }) => appliesIf(pair, writes));
   return (aspect, gain) =>
     rules.some(({ aspects, discards }) => aspects.includes(aspect) && (gain > 0 || discards === "gainsAndHarms"))
       ? 0

@@ -61,9 +61,9 @@ export async function tryChange(
 ): Promise<Suggestion> {
   const run = (column: DrillColumn): Promise<DrillColumn> => runCells(column, failure, seeds, runner);
   // A longer refresh interval must not excuse the stale answers that it causes.
-  const grace = chooseGrace(configOfSetup(plan.tested));
-  const hasSameGrace = grace === chooseGrace(configOfSetup(change.plan.tested));
-  const [original, judged] = await Promise.all([
+  const grace = chooseGrace(configOfSetup(plan.testedSetup));
+  const hasSameGrace = grace === chooseGrace(configOfSetup(change.plan.testedSetup));
+  const [original, judgedColumn] = await Promise.all([
     run(plan),
     runCells(
       { ...change.plan, ...pickFaultTimes(plan) },
@@ -75,12 +75,12 @@ export async function tryChange(
   // The second run is not worth its time for a change that does not help.
   const isNeeded =
     !(hasSameGrace && deepEqual(pickFaultTimes(change.plan), pickFaultTimes(plan))) &&
-    (failure === undefined || compareCells(original, judged, failure).some(isGain));
-  return { change, original, judged, own: isNeeded ? await run(change.plan) : judged };
+    (failure === undefined || compareCells(original, judgedColumn, failure).some(isGain));
+  return { change, original, judgedColumn, ownColumn: isNeeded ? await run(change.plan) : judgedColumn };
 }
 
-function readTimeouts({ tested }: DrillColumn): Readonly<Record<StallTask["target"], unknown>> {
-  const { cluster } = configOfSetup(tested);
+function readTimeouts({ testedSetup }: DrillColumn): Readonly<Record<StallTask["target"], unknown>> {
+  const { cluster } = configOfSetup(testedSetup);
   const { failoverAfter, pingInterval, lease } = cluster.controller ?? {};
   return {
     leader: [failoverAfter, pingInterval, lease, electionTimeoutOf(cluster)],
@@ -94,8 +94,8 @@ function measureStalls(
   changed: DrillColumn,
   runner: TrialRunner,
 ): Promise<readonly StallPrice[]> {
-  const measure = async ({ tested }: DrillColumn, target: StallTask["target"]): Promise<number | null> => {
-    const trial = await runner.run({ kind: "stall", setup: tested, target });
+  const measure = async ({ testedSetup }: DrillColumn, target: StallTask["target"]): Promise<number | null> => {
+    const trial = await runner.run({ kind: "stall", setup: testedSetup, target });
     assert(trial.kind === "stall", "a stall's task gave another kind of result");
     return trial.seconds;
   };

@@ -30,8 +30,8 @@ function listRemovedKeys(setup: ClusterSetup, changed: ClusterSetup, { settings 
 }
 
 /** Warnings about values, such as a timeout that is too short for the network, or a setting without effect. */
-function countWarnings({ tested }: DrillColumn): number {
-  const compiled = compileScenario(scenarioOfSetup(tested));
+function countWarnings({ testedSetup }: DrillColumn): number {
+  const compiled = compileScenario(scenarioOfSetup(testedSetup));
   return compiled.ok ? compiled.value.warnings.length : Number.POSITIVE_INFINITY;
 }
 

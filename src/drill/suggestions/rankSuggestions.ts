@@ -18,9 +18,12 @@ export interface Advice {
 }
 
 /** The gains at the original fault length, as far as the suggestion's own drill shows them too. */
-export function listGains({ original, judged, own }: Suggestion, failure: FailureId): readonly Difference[] {
-  const ownGains = compareCells(original, own, failure).filter(isGain);
-  return compareCells(original, judged, failure).filter(
+export function listGains(
+  { original, judgedColumn, ownColumn }: Suggestion,
+  failure: FailureId,
+): readonly Difference[] {
+  const ownGains = compareCells(original, ownColumn, failure).filter(isGain);
+  return compareCells(original, judgedColumn, failure).filter(
     (difference) => isGain(difference) && ownGains.some(({ aspect }) => aspect === difference.aspect),
   );
 }
@@ -35,7 +38,7 @@ function avoid(isRisky: (suggestion: Suggestion) => boolean): Rule {
 /** Reads only the advice's own failure, so that a price cannot change the result. */
 function improve(...aspects: readonly Aspect[]): Rule {
   return ({ suggestion, failure }) => {
-    const harms = compareCells(suggestion.original, suggestion.judged, failure).filter(({ gain }) => gain < 0);
+    const harms = compareCells(suggestion.original, suggestion.judgedColumn, failure).filter(({ gain }) => gain < 0);
     const countedDifferences = [...listGains(suggestion, failure), ...harms].filter(({ aspect }) =>
       aspects.includes(aspect),
     );

@@ -6,13 +6,13 @@ import { listRecordedRuns } from "../recordedRuns.ts";
 import type { Suggestion } from "./suggestionTypes.ts";
 
 export function describeRealEvidence(
-  { original, own }: Pick<Suggestion, "original" | "own">,
+  { original, ownColumn }: Pick<Suggestion, "original" | "ownColumn">,
   failure: FailureId,
 ): readonly string[] {
-  const [findingsBefore, findingsAfter] = [original, own].map((column) =>
+  const [findingsBefore, findingsAfter] = [original, ownColumn].map((column) =>
     formatList(listRealFindings(column, failure).map(({ text }) => text)),
   );
   if (findingsAfter) return [`Even with this change, ${findingsAfter}.`];
-  if (!findingsBefore || listRecordedRuns(own.setup, failure).length > 0) return [];
+  if (!findingsBefore || listRecordedRuns(ownColumn.setup, failure).length > 0) return [];
   return [`No recording shows whether this helps where ${findingsBefore}.`];
 }

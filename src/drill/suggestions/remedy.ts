@@ -17,7 +17,7 @@ export const UNTESTED_REMEDY = "Only real servers showed the worst result, so no
 /** The only cluster of a table, if it is small enough. */
 export function findRemedyColumn({ columns: [column, ...otherColumns] }: DrillTable): DrillColumn | undefined {
   if (column === undefined || otherColumns.length > 0) return undefined;
-  return (configOfSetup(column.tested).shards?.count ?? 1) > MAX_SHARDS_FOR_REMEDY ? undefined : column;
+  return (configOfSetup(column.testedSetup).shards?.count ?? 1) > MAX_SHARDS_FOR_REMEDY ? undefined : column;
 }
 
 interface OtherLosses {
@@ -27,10 +27,10 @@ interface OtherLosses {
 }
 
 /** A gain is about one failure, so this says what the remedy leaves of the losses in the others. */
-export function describeOtherLosses({ original, own }: Suggestion, failure: FailureId): OtherLosses | undefined {
+export function describeOtherLosses({ original, ownColumn }: Suggestion, failure: FailureId): OtherLosses | undefined {
   const count = (column: DrillColumn): number =>
     listKnownResults(column).filter((result) => result.id !== failure && hasLoss(result)).length;
-  const remaining = count(own);
+  const remaining = count(ownColumn);
   if (remaining > 0)
     return {
       remaining,

@@ -3,7 +3,7 @@ import { ZERO } from "../../base/units.ts";
 import type { Preset } from "../../data/databases/presets.ts";
 import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
-import { anyMayAnswer, onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
+import { canAnyReplicaAnswer, onlyLeaderAnswers } from "../../model/protocol/config/effectiveConfig.ts";
 import { SEARCH_TARGETS } from "../optionLabels.ts";
 import { listSearchTargets } from "../searchTargets.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
@@ -26,7 +26,7 @@ const CONFIRMED_LEADER: ProposedChange = {
 export function listSearchChanges(config: RunConfig, preset: Preset | undefined): readonly ProposedChange[] {
   const { cluster, workload } = config;
   return [
-    ...(anyMayAnswer(cluster) && workload.askAgainAfter === ZERO ? [HEDGING_CHANGE] : []),
+    ...(canAnyReplicaAnswer(cluster) && workload.askAgainAfter === ZERO ? [HEDGING_CHANGE] : []),
     ...listSearchTargets(config, preset).map((value) => ({
       title: `Send searches to ${SEARCH_TARGETS[value]}`,
       settings: [{ key: "cluster.readPolicy", value }],

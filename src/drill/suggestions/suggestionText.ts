@@ -1,6 +1,6 @@
 /** A suggestion's gain and price in words, for the page, the terminal and Markdown alike. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import { toSeconds } from "../../base/units.ts";
@@ -39,7 +39,7 @@ function formatSeconds({ writeOutageSeconds }: CellResult): string {
 }
 
 function formatLength(column: DrillColumn, failure: FailureId): string {
-  const [variant] = FAILURES[failure].listVariants(configOfSetup(column.tested), column);
+  const [variant] = FAILURES[failure].listVariants(configOfSetup(column.testedSetup), column);
   return `${toSeconds(variant?.downtime ?? column.faultLength)} s`;
 }
 
@@ -96,23 +96,26 @@ function listWorseAspects(original: DrillColumn, changed: DrillColumn, failure: 
 }
 
 /** What gets worse in the suggestion's own drill. A longer fault or a shorter grace alone makes answers wrong for longer. */
-function listShownHarms({ original, judged, own }: Suggestion, failure: FailureId): readonly Aspect[] {
-  const confirmedAspects = listWorseAspects(original, judged, failure);
-  return listWorseAspects(original, own, failure).filter(
+function listShownHarms({ original, judgedColumn, ownColumn }: Suggestion, failure: FailureId): readonly Aspect[] {
+  const confirmedAspects = listWorseAspects(original, judgedColumn, failure);
+  return listWorseAspects(original, ownColumn, failure).filter(
     (aspect) => (aspect !== "wrongAnswers" && aspect !== "agreement") || confirmedAspects.includes(aspect),
   );
 }
 
 /** The first sentence is the main gain. */
 export function describeGain(suggestion: Suggestion, failure: FailureId): readonly string[] {
-  const { original, judged, own } = suggestion;
-  const [before, after] = [findResult(original, failure), present(findResult(own, failure), "the suggestion's cell")];
+  const { original, judgedColumn, ownColumn } = suggestion;
+  const [before, after] = [
+    findResult(original, failure),
+    assertDefined(findResult(ownColumn, failure), "the suggestion's cell"),
+  ];
   const rankAspect = (aspect: Aspect): number =>
     Number(isSearchAspect(aspect) && before !== undefined && areSearchesWorse(before));
   const gains = listGains(suggestion, failure)
     .map(({ aspect }) => aspect)
     .sort((a, b) => rankAspect(b) - rankAspect(a));
-  const changed = compareCells(original, judged, failure).map(({ aspect }) => aspect);
+  const changed = compareCells(original, judgedColumn, failure).map(({ aspect }) => aspect);
   const effects = gains.flatMap((aspect) => {
     if (aspect === "guarantee")
       return gains.includes("loss") ? [] : "The simulation can no longer lose a write in this failure.";
@@ -124,21 +127,21 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     .filter((aspect) => aspect === "loss" || aspect === "recovery" || aspect === "outage" || isSearchAspect(aspect))
     .map((aspect) => describeEffect(aspect, before, after).replace(/^./, (initial) => initial.toLowerCase()));
   const isDoubtful =
-    gains.includes("guarantee") && listCellWarnings(own, failure).some(({ error }) => error === "loss");
+    gains.includes("guarantee") && listCellWarnings(ownColumn, failure).some(({ error }) => error === "loss");
   const mayStayWrong =
     CORRECTNESS_ASPECTS.some((aspect) => gains.includes(aspect)) &&
-    listCellWarnings(own, failure).some(({ error }) => error === "answers");
-  const judgedResult = findResult(judged, failure);
+    listCellWarnings(ownColumn, failure).some(({ error }) => error === "answers");
+  const judgedResult = findResult(judgedColumn, failure);
   const dependsOnLength =
     gains.includes("loss") &&
     judgedResult &&
-    compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
+    compareCells(judgedColumn, ownColumn, failure).some(({ aspect }) => aspect === "loss");
   const isSameOutage = after.hasOutage && !changed.includes("outage") && !changed.includes("recovery");
   return [
     ...effects,
     ...(dependsOnLength
       ? [
-          `These figures are for a failure of ${formatLength(own, failure)}. At the original ${formatLength(judged, failure)}, the loss is ${formatLost(judgedResult)}.`,
+          `These figures are for a failure of ${formatLength(ownColumn, failure)}. At the original ${formatLength(judgedColumn, failure)}, the loss is ${formatLost(judgedResult)}.`,
         ]
       : []),
     ...(harmTexts.length === 0 ? [] : [`However, ${formatList(harmTexts)}.`]),
@@ -178,15 +181,18 @@ interface Harm {
 
 /** Everything that gets worse in any failure, at either fault length. */
 function listHarms(suggestion: Suggestion): readonly Harm[] {
-  const { original, judged, own } = suggestion;
+  const { original, judgedColumn, ownColumn } = suggestion;
   return original.cells.flatMap(({ id }) => {
     const shownAspects = listShownHarms(suggestion, id);
-    const aspects = [...new Set([...shownAspects, ...listWorseAspects(original, judged, id)])];
+    const aspects = [...new Set([...shownAspects, ...listWorseAspects(original, judgedColumn, id)])];
     return aspects
       .filter((aspect) => aspect !== "guarantee" || !aspects.includes("loss"))
       .map((aspect) => {
-        const after = present(findResult(shownAspects.includes(aspect) ? own : judged, id), "the suggestion's cell");
-        const length = shownAspects.includes(aspect) ? "" : `, in a failure of ${formatLength(judged, id)}`;
+        const after = assertDefined(
+          findResult(shownAspects.includes(aspect) ? ownColumn : judgedColumn, id),
+          "the suggestion's cell",
+        );
+        const length = shownAspects.includes(aspect) ? "" : `, in a failure of ${formatLength(judgedColumn, id)}`;
         return { id, aspect, after, effect: describeEffect(aspect, findResult(original, id), after), length };
       });
   });
@@ -221,21 +227,21 @@ function describeHarms(suggestion: Suggestion): readonly string[] {
       otherHarms.length === 0
         ? ""
         : ` (${plural(otherHarms.length, "other failure gets", "other failures get")} worse too)`;
-    return worstHarm === undefined ? [] : `${formatHarm([worstHarm], suggestion.own)}${othersText}.`;
+    return worstHarm === undefined ? [] : `${formatHarm([worstHarm], suggestion.ownColumn)}${othersText}.`;
   });
-  return [...writeHarms.map((harmGroup) => `${formatHarm(harmGroup, suggestion.own)}.`), ...searchHarms];
+  return [...writeHarms.map((harmGroup) => `${formatHarm(harmGroup, suggestion.ownColumn)}.`), ...searchHarms];
 }
 
 /** The warnings that the change adds to any cell. */
-function listNewWarnings({ original, own }: Suggestion): readonly string[] {
+function listNewWarnings({ original, ownColumn }: Suggestion): readonly string[] {
   const listTexts = (column: DrillColumn, id: FailureId): readonly string[] =>
     findResult(column, id) === undefined ? [] : listCellWarnings(column, id).map(({ text }) => text);
-  const added = own.cells.flatMap(({ id }) => {
+  const added = ownColumn.cells.flatMap(({ id }) => {
     // A failure that applies only now brings nothing new if another cell has the same warning.
     const previousWarnings = (findResult(original, id) ? [{ id }] : original.cells).flatMap((cell) =>
       listTexts(original, cell.id),
     );
-    return listTexts(own, id).filter((text) => !previousWarnings.includes(text));
+    return listTexts(ownColumn, id).filter((text) => !previousWarnings.includes(text));
   });
   return [...new Set(added)];
 }

@@ -38,9 +38,9 @@ export interface Suggestion {
   readonly change: Change;
   readonly original: DrillColumn;
   /** The changed cluster with the original's fault length and grace. Gains and prices are judged here. */
-  readonly judged: DrillColumn;
+  readonly judgedColumn: DrillColumn;
   /** The changed cluster's own drill, whose figures are shown. */
-  readonly own: DrillColumn;
+  readonly ownColumn: DrillColumn;
   /** Undefined for as long as the columns have only the selected cell, so that the price is unknown. */
   readonly stalls?: readonly StallPrice[];
 }

@@ -32,7 +32,7 @@ export function trackProgress(
     const measuredMs = timeMs - startMs;
     const secondsLeft =
       measuredMs < MIN_MEASURED_MS ? undefined : (measuredMs * (total - doneCount)) / (doneCount - 1) / 1_000;
-    onProgress({ step: "texts", share: doneCount / total, secondsLeft });
+    onProgress({ step: "texts", fraction: doneCount / total, secondsLeft });
   };
 }
 
@@ -45,7 +45,7 @@ export function createEmbeddingApi(source: ModelSource): EmbeddingApi {
     onProgress?: OnEmbeddingProgress,
   ): Promise<Result> => {
     const run = async (): Promise<Result> => {
-      model ??= await source.load((share) => onProgress?.({ step: "model", share }));
+      model ??= await source.load((fraction) => onProgress?.({ step: "model", fraction }));
       return work(model);
     };
     const result = previous.then(run, run);

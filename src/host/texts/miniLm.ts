@@ -45,7 +45,7 @@ export async function createMiniLm(files: MiniLmFiles): Promise<TextEmbedder> {
         sums[index % dimension] = (sums[index % dimension] ?? 0) + (states[index] ?? 0);
       const vector = tryNormalize(sums);
       if (vector === undefined) throw new Error(`${label} returned no vector.`);
-      return { vector, isCut: ids.length < tokenIds.length || text.length > MAX_CHARACTERS };
+      return { vector, isTruncated: ids.length < tokenIds.length || text.length > MAX_CHARACTERS };
     },
   };
 }

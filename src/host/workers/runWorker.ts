@@ -20,7 +20,7 @@ async function serve(task: WorkerTask): Promise<() => void> {
     case "replica":
       return serveReplica(task.port);
     case "loop":
-      return (await loadSimulationService()).serveSimulation(task.order);
+      return (await loadSimulationService()).serveSimulation(task.task);
     case "comparison":
       return (await comparison()).serveComparison(task.start);
     case "plan":
@@ -61,14 +61,14 @@ addEventListener("message", ({ data }: MessageEvent<WorkerMessage>) => {
   } else if (data.kind === "preload") {
     loadSimulationService().then(preloadLazyModules, () => undefined);
   } else if (data.kind === "serve") {
-    const end = serve(data.order);
+    const end = serve(data.task);
     end.catch(reportError);
-    stopFunctions.set(data.number, end);
+    stopFunctions.set(data.taskNumber, end);
   } else {
-    stopFunctions.get(data.number)?.then(
+    stopFunctions.get(data.taskNumber)?.then(
       (end) => end(),
       () => undefined,
     );
-    stopFunctions.delete(data.number);
+    stopFunctions.delete(data.taskNumber);
   }
 });

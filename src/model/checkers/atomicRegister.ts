@@ -100,7 +100,7 @@ export class AtomicRegisterChecker {
   }
 
   /** Records the version of a put. `isFirstAttempt` is false for the second version that a repeated request may get. */
-  place(version: Version, writer: RequestId, startedAt: Micros, isFirstAttempt: boolean): Conflict | undefined {
+  recordVersion(version: Version, writer: RequestId, startedAt: Micros, isFirstAttempt: boolean): Conflict | undefined {
     if (isFirstAttempt) this.unversionedPutCount -= 1;
     if (this.hasDuplicateVersion || this.isOutdated(version)) return undefined;
     const zone = this.zoneOf(version);

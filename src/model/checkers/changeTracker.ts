@@ -6,7 +6,7 @@ import type { LogView, Observation } from "./observation.ts";
 
 export interface ReplicaChange {
   /** The state before the event; undefined for a replica that is new or has restarted. */
-  readonly before: CheckedState | undefined;
+  readonly previous: CheckedState | undefined;
   /** The first log index with a new entry; one after the log's end if no entry is new. */
   readonly firstNew: LogIndex;
   /** True if entries were removed or replaced by others. */
@@ -21,7 +21,7 @@ export class ChangeTracker {
   private before: CheckedState | undefined;
 
   /** True if the replica's role, term, commit index and last applied entry are as in the last observation. */
-  showsTheSame(incarnation: number, observed: CheckedState): boolean {
+  hasSameRaftState(incarnation: number, observed: CheckedState): boolean {
     const before = this.before;
     return (
       before !== undefined &&
@@ -36,7 +36,7 @@ export class ChangeTracker {
   /** True if nothing has changed that a checker looks at. This takes only a few comparisons. */
   isUnchanged(incarnation: number, observed: CheckedState, { entries, snapshot }: LogView): boolean {
     return (
-      this.showsTheSame(incarnation, observed) &&
+      this.hasSameRaftState(incarnation, observed) &&
       snapshot.lastIncludedIndex === this.snapshotIndex &&
       entries.length === this.entries.length &&
       entries[entries.length - 1] === this.entries[entries.length - 1]
@@ -44,9 +44,9 @@ export class ChangeTracker {
   }
 
   /** Compares `observed` with the last observation and remembers it. */
-  note(observed: Observation): ReplicaChange {
+  recordAndDiff(observed: Observation): ReplicaChange {
     const { log, incarnation, role, currentTerm, commitIndex, lastApplied } = observed;
-    const before = incarnation === this.incarnation ? this.before : undefined;
+    const previous = incarnation === this.incarnation ? this.before : undefined;
     const hasPreviousState = this.snapshotIndex >= 0;
     const lastBefore = this.snapshotIndex + this.entries.length;
     const wasLogReplaced = hasPreviousState && !this.trimToSnapshot(observed);
@@ -61,7 +61,7 @@ export class ChangeTracker {
     this.snapshotIndex = snapshotIndex;
     this.incarnation = incarnation;
     this.before = { role, currentTerm, commitIndex, lastApplied };
-    return { before, firstNew, removed: wasLogReplaced || (hasPreviousState && firstNew <= lastBefore) };
+    return { previous, firstNew, removed: wasLogReplaced || (hasPreviousState && firstNew <= lastBefore) };
   }
 
   /** Number of entries at the beginning of a running replica's log that are as before. It changes only at the end. */

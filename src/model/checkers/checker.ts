@@ -30,7 +30,7 @@ export interface Violation {
    */
   readonly groups?: readonly (readonly Version[])[];
   /** One sentence about the event, for users. */
-  readonly what: string;
+  readonly description: string;
 }
 
 /** A checker of one property. Its work depends on the number of changed entries, not on the length of the history. */

@@ -1,5 +1,5 @@
 /** The conditions on timing under which a cluster with a controller guarantees liveness, stability and its lease. */
-import { earlier, micros, NEVER, toMillis } from "../../base/units.ts";
+import { micros, minTime, NEVER, toMillis } from "../../base/units.ts";
 import type { ClusterConfig, NetworkConfig } from "../protocol/config/config.ts";
 import { maxLagToJoin } from "../protocol/config/effectiveConfig.ts";
 import type { ControllerConfig } from "../protocol/controller/controller.ts";
@@ -8,7 +8,7 @@ import { explainUnboundedDelay, worstCaseTimingsOf } from "./worstCaseTimings.ts
 /** The reason why a healthy leader may be declared down or lose its lease; empty if it cannot. */
 export function explainLatePings(cluster: ClusterConfig, network: NetworkConfig, config: ControllerConfig): string {
   const renewal = micros(config.pingInterval + worstCaseTimingsOf(cluster, network).syncedAnswer);
-  if (renewal < earlier(config.failoverAfter, config.lease ?? NEVER)) return explainUnboundedDelay(network);
+  if (renewal < minTime(config.failoverAfter, config.lease ?? NEVER)) return explainUnboundedDelay(network);
   return `renewing contact with the controller may take ${toMillis(renewal)} ms, long enough to end a leadership`;
 }
 

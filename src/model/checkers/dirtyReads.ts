@@ -10,7 +10,7 @@ interface VersionRead {
   readonly version: Version;
   readonly askedAt: Micros;
   /** The replica that gave the answer. */
-  readonly by: ReplicaId;
+  readonly answeredBy: ReplicaId;
 }
 
 /** Number of log indexes that are remembered. Older entries are part of a snapshot or committed everywhere. */
@@ -19,11 +19,11 @@ const MAX_TRACKED_INDEXES = 4_096;
 /** An answer to a read, linked to earlier ones. It is never changed, so that checkpoints can share it with the run. */
 interface ReadRecord extends VersionRead {
   /** Another answer with a version from the same log index. */
-  readonly earlier: ReadRecord | undefined;
+  readonly previous: ReadRecord | undefined;
 }
 
 function isSameSource(answer: VersionRead, replica: ReplicaId, term: Term): boolean {
-  return answer.by === replica && answer.version.term === term;
+  return answer.answeredBy === replica && answer.version.term === term;
 }
 
 export class DirtyReadTracker {
@@ -31,13 +31,13 @@ export class DirtyReadTracker {
   private highestForgotten = 0;
 
   /** Records an answer. Only the first one for each replica and version counts. */
-  read(answer: VersionRead): void {
+  recordRead(answer: VersionRead): void {
     const { logIndex, term } = answer.version;
     if (logIndex === 0) return;
     const newest = this.byIndex.get(logIndex);
-    for (let record = newest; record !== undefined; record = record.earlier)
-      if (isSameSource(record, answer.by, term)) return;
-    this.byIndex.set(logIndex, { ...answer, earlier: newest });
+    for (let record = newest; record !== undefined; record = record.previous)
+      if (isSameSource(record, answer.answeredBy, term)) return;
+    this.byIndex.set(logIndex, { ...answer, previous: newest });
     if (newest === undefined) this.forgetOldest();
   }
 
@@ -46,9 +46,9 @@ export class DirtyReadTracker {
     const dirty: VersionRead[] = [];
     for (const { index, term } of entries) {
       let remaining: ReadRecord | undefined;
-      for (let record = this.byIndex.get(index); record !== undefined; record = record.earlier) {
+      for (let record = this.byIndex.get(index); record !== undefined; record = record.previous) {
         if (isSameSource(record, replica, term)) dirty.push(record);
-        else remaining = { ...record, earlier: remaining };
+        else remaining = { ...record, previous: remaining };
       }
       if (remaining === undefined) this.byIndex.delete(index);
       else this.byIndex.set(index, remaining);
@@ -64,7 +64,7 @@ export class DirtyReadTracker {
   /** True if every version that was read, and that its replica has not removed, passes `test`. */
   everyVersion(test: (version: Version) => boolean): boolean {
     for (const newest of this.byIndex.values()) {
-      for (let record: ReadRecord | undefined = newest; record !== undefined; record = record.earlier)
+      for (let record: ReadRecord | undefined = newest; record !== undefined; record = record.previous)
         if (!test(record.version)) return false;
     }
     return true;

@@ -20,7 +20,7 @@ export class ElectionSafety implements Checker {
       replicas: [replicaId, first],
       term,
       index: undefined,
-      what: `${nameOf(replicaId)} and ${nameOf(first)} were both leader in term ${term}.`,
+      description: `${nameOf(replicaId)} and ${nameOf(first)} were both leader in term ${term}.`,
     };
   }
 }

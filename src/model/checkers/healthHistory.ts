@@ -4,7 +4,7 @@
  */
 import { deepEqual } from "../../base/equality.ts";
 import { type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
-import { later, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
+import { type Micros, maxTime, micros, NEVER, ZERO } from "../../base/units.ts";
 import { isMajorityOf, unionOf } from "../protocol/membership/membership.ts";
 
 /**
@@ -14,7 +14,7 @@ import { isMajorityOf, unionOf } from "../protocol/membership/membership.ts";
 const MAX_SEARCH_BRANCHES = 10_000;
 
 /** The reason given when overload excuses a lack of progress. */
-export const TOO_BUSY = "the machines are overloaded";
+export const OVERLOAD_EXEMPTION = "the machines are overloaded";
 
 export class HealthHistory {
   /** The voter sets that must each reach a majority. `voters` is their union. */
@@ -79,7 +79,7 @@ export class HealthHistory {
   setBusy(id: ReplicaId, until: Micros): void {
     const slot = slotOf(id);
     while (this.busyUntil.length < id) this.busyUntil.push(ZERO);
-    this.busyUntil[slot] = later(this.busyUntil[slot] ?? ZERO, until);
+    this.busyUntil[slot] = maxTime(this.busyUntil[slot] ?? ZERO, until);
   }
 
   /** Records whether messages pass from `from` to `to`. */
@@ -108,13 +108,13 @@ export class HealthHistory {
     const [from, to] = [slotOf(a), slotOf(b)];
     const outboundSince = this.openSince[from]?.[to] ?? NEVER;
     const inboundSince = this.openSince[to]?.[from] ?? NEVER;
-    return later(outboundSince, inboundSince);
+    return maxTime(outboundSince, inboundSince);
   }
 
   /** Time since which `a` and `b` have been fit and connected both ways; {@link NEVER} if they are not. */
-  togetherSince(a: ReplicaId, b: ReplicaId): Micros {
-    const fit = later(this.fitSince[slotOf(a)] ?? NEVER, this.fitSince[slotOf(b)] ?? NEVER);
-    return later(fit, this.connectedSince(a, b));
+  healthyPairSince(a: ReplicaId, b: ReplicaId): Micros {
+    const fit = maxTime(this.fitSince[slotOf(a)] ?? NEVER, this.fitSince[slotOf(b)] ?? NEVER);
+    return maxTime(fit, this.connectedSince(a, b));
   }
 
   /** True if `id` has been running and connected with enough running replicas for a majority since `since`. */
@@ -128,24 +128,24 @@ export class HealthHistory {
   }
 
   /** The replicas that have been fit and connected with `id` since `since`, `id` first; empty if `id` is unfit. */
-  companyOf(id: ReplicaId, since: Micros): readonly ReplicaId[] {
+  healthyPeersOf(id: ReplicaId, since: Micros): readonly ReplicaId[] {
     if ((this.fitSince[slotOf(id)] ?? NEVER) > since) return [];
     return [
       id,
-      ...this.voters.filter((otherVoter) => otherVoter !== id && this.togetherSince(id, otherVoter) <= since),
+      ...this.voters.filter((otherVoter) => otherVoter !== id && this.healthyPairSince(id, otherVoter) <= since),
     ];
   }
 
   /** True if the replica `id` has handled its messages in time since `since`. */
   isOnTime(id: ReplicaId, since: Micros): boolean {
-    return (this.busyUntil[slotOf(id)] ?? ZERO) <= later(since, ZERO);
+    return (this.busyUntil[slotOf(id)] ?? ZERO) <= maxTime(since, ZERO);
   }
 
   /**
    * True if only overload prevents progress: a majority has been healthy and connected since `fitSince`, but no such
    * majority has kept up with its messages since `onTimeSince`.
    */
-  isTooBusy(fitSince: Micros, onTimeSince: Micros): boolean {
+  isBlockedByOverload(fitSince: Micros, onTimeSince: Micros): boolean {
     if (this.voters.every((id) => this.isOnTime(id, onTimeSince))) return false;
     return this.majoritySince(fitSince, onTimeSince) === undefined && this.majoritySince(fitSince) !== undefined;
   }
@@ -157,18 +157,18 @@ export class HealthHistory {
   majoritySince(since: Micros, onTimeSince?: Micros): readonly ReplicaId[] | undefined {
     const fit = this.voters.filter((id) => (this.fitSince[slotOf(id)] ?? NEVER) <= since);
     const eligible = onTimeSince === undefined ? fit : fit.filter((id) => this.isOnTime(id, onTimeSince));
-    return this.dropUntilConnected(eligible, { since, left: MAX_SEARCH_BRANCHES });
+    return this.dropUntilConnected(eligible, { since, stepsLeft: MAX_SEARCH_BRANCHES });
   }
 
   /** Removes replicas until all others are connected. It tries to remove either of two that are not (vertex cover). */
   private dropUntilConnected(
     ids: readonly ReplicaId[],
-    search: { readonly since: Micros; left: number },
+    search: { readonly since: Micros; stepsLeft: number },
   ): readonly ReplicaId[] | undefined {
-    search.left -= 1;
-    if (!this.isMajority(ids) || search.left < 0) return undefined;
+    search.stepsLeft -= 1;
+    if (!this.isMajority(ids) || search.stepsLeft < 0) return undefined;
     for (const [position, a] of ids.entries()) {
-      const b = ids.slice(position + 1).find((replica) => this.togetherSince(a, replica) > search.since);
+      const b = ids.slice(position + 1).find((replica) => this.healthyPairSince(a, replica) > search.since);
       if (b === undefined) continue;
       for (const droppedId of [a, b]) {
         const remaining = ids.filter((id) => id !== droppedId);

@@ -8,9 +8,9 @@ export class LeaderAppendOnly implements Checker {
   readonly name = "LeaderAppendOnly";
   readonly sentence = "A leader only ever appends to its log.";
 
-  observe(observed: Observation, { before, removed, firstNew }: ReplicaChange): Violation | undefined {
+  observe(observed: Observation, { previous, removed, firstNew }: ReplicaChange): Violation | undefined {
     const { role, currentTerm: term, replicaId, at } = observed;
-    const wasLeader = before?.role === "leader" && before.currentTerm === term;
+    const wasLeader = previous?.role === "leader" && previous.currentTerm === term;
     if (!removed || role !== "leader" || !wasLeader) return undefined;
     return {
       verdict: this.name,
@@ -18,7 +18,7 @@ export class LeaderAppendOnly implements Checker {
       replicas: [replicaId],
       term,
       index: firstNew,
-      what: `${nameOf(replicaId)} changed entry ${firstNew} of its own log while it was leader in term ${term}.`,
+      description: `${nameOf(replicaId)} changed entry ${firstNew} of its own log while it was leader in term ${term}.`,
     };
   }
 }

@@ -10,9 +10,9 @@ import { type LogView, type Observation, observedTermAt } from "./observation.ts
 interface Committed {
   readonly index: LogIndex;
   readonly term: Term;
-  /** Term of the replica that was the first to have the entry committed; `seenAt` is that replica. */
+  /** Term of the replica that was the first to have the entry committed; `seenOn` is that replica. */
   readonly inTerm: Term;
-  readonly seenAt: ReplicaId;
+  readonly seenOn: ReplicaId;
 }
 
 interface Leader {
@@ -27,12 +27,12 @@ export class LeaderCompleteness implements Checker {
   private readonly leaders = new Map<ReplicaId, Leader>();
   private highest = 0;
 
-  observe(observed: Observation, { before }: ReplicaChange): Violation | undefined {
+  observe(observed: Observation, { previous }: ReplicaChange): Violation | undefined {
     const { replicaId, role, currentTerm: term, log } = observed;
     let violation: Violation | undefined;
     if (role === "leader") {
       this.leaders.set(replicaId, { term, log });
-      if (before?.role !== "leader" || before.currentTerm !== term) violation = this.checkLeader(observed);
+      if (previous?.role !== "leader" || previous.currentTerm !== term) violation = this.checkLeader(observed);
     } else {
       this.leaders.delete(replicaId);
     }
@@ -53,13 +53,13 @@ export class LeaderCompleteness implements Checker {
   }
 
   private commit(observed: Observation): Violation | undefined {
-    const { commitIndex, log, currentTerm: inTerm, replicaId: seenAt } = observed;
+    const { commitIndex, log, currentTerm: inTerm, replicaId: seenOn } = observed;
     let violation: Violation | undefined;
     for (let index = this.highest + 1; index <= commitIndex; index += 1) {
       const term = observedTermAt(log, index);
       this.highest = index;
       if (term === undefined) continue;
-      const entry = { index: logIndex(index), term, inTerm, seenAt };
+      const entry = { index: logIndex(index), term, inTerm, seenOn };
       this.committed.set(index, entry);
       this.committed.delete(index - REMEMBERED_INDEXES);
       violation ??= this.checkLaterLeaders(observed, entry);
@@ -85,15 +85,15 @@ export class LeaderCompleteness implements Checker {
   ): Violation | undefined {
     const oldest = missing[missing.length - 1];
     if (oldest === undefined) return undefined;
-    const { index, seenAt, inTerm } = oldest;
+    const { index, seenOn, inTerm } = oldest;
     return {
       verdict: this.name,
       at: observed.at,
-      replicas: [leader, seenAt],
+      replicas: [leader, seenOn],
       term,
       index,
       groups: missing.map((entry) => [{ term: entry.term, logIndex: entry.index }]),
-      what: `${nameOf(leader)} became leader in term ${term} without entry ${index}, which ${nameOf(seenAt)} had committed in term ${inTerm}.`,
+      description: `${nameOf(leader)} became leader in term ${term} without entry ${index}, which ${nameOf(seenOn)} had committed in term ${inTerm}.`,
     };
   }
 }

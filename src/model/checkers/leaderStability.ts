@@ -4,12 +4,12 @@
  */
 import { nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
 import { type Micros, micros, toSeconds } from "../../base/units.ts";
-import { type HealthHistory, TOO_BUSY, timeBefore } from "./healthHistory.ts";
+import { type HealthHistory, OVERLOAD_EXEMPTION, timeBefore } from "./healthHistory.ts";
 
 export interface LeaderStabilityViolation {
   readonly name: "LeaderStability";
   /** Why the guarantee did not apply regardless of the settings; otherwise empty. */
-  readonly excuse: string;
+  readonly exemption: string;
   /** Since when the leader should have been safe. The violation counts if stability was guaranteed at that time. */
   readonly since: Micros;
   readonly message: string;
@@ -49,12 +49,12 @@ export class LeaderStability {
   }
 
   /** Records a crash: the replica was not deposed. */
-  stopped(id: ReplicaId): void {
+  recordStop(id: ReplicaId): void {
     this.leaderships[id] = undefined;
   }
 
   /** Allows `term` to depose the leaders of older terms without a violation. */
-  excuse(term: Term): void {
+  allowDeposingBy(term: Term): void {
     if (term > this.exemptTerm) this.exemptTerm = term;
   }
 
@@ -67,15 +67,15 @@ export class LeaderStability {
     const { longestTimeout } = this.health;
     const since = timeBefore(at, longestTimeout);
     if (leadership.since > since || leadership.term < this.exemptTerm) return undefined;
-    const reachableReplicas = this.health.companyOf(id, since);
+    const reachableReplicas = this.health.healthyPeersOf(id, since);
     if (!this.health.isMajority(reachableReplicas)) return undefined;
     const onTime = reachableReplicas.filter((replica) => this.health.isOnTime(replica, since));
-    const exemption = !this.health.isMajority(onTime) || onTime[0] !== id ? TOO_BUSY : "";
+    const exemption = !this.health.isMajority(onTime) || onTime[0] !== id ? OVERLOAD_EXEMPTION : "";
     const peerNames = reachableReplicas.slice(1).map(nameOf).join(", ");
     const healthText = peerNames === "" ? "healthy and the only voter" : `healthy and connected to ${peerNames}`;
     const causeText = newTerm > leadership.term ? `term ${newTerm} deposed it` : "it stepped down";
     const duration = toSeconds(micros(at - leadership.since));
     const message = `${nameOf(id)} had led term ${leadership.term} for ${duration} s, ${healthText}, when ${causeText}.`;
-    return { name: "LeaderStability", since, message, excuse: exemption };
+    return { name: "LeaderStability", since, message, exemption };
   }
 }

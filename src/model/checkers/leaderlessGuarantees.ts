@@ -3,7 +3,7 @@
  * coordinator reads before it writes.
  */
 
-import { after, type Micros, micros, seconds } from "../../base/units.ts";
+import { addTime, type Micros, micros, seconds } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../protocol/config/effectiveConfig.ts";
 import type { VerdictName } from "../protocol/guarantees/verdict.ts";
@@ -52,7 +52,7 @@ function explainRegionalQuorumGap(cluster: ClusterConfig): string {
 export function antiEntropyBound(cluster: ClusterConfig, exchanges = 1): Micros {
   const { antiEntropyInterval } = leaderlessConfigOf(cluster);
   const intervals = Math.max(1, 2 * cluster.replicaCount - 3);
-  return after(micros(exchanges * intervals * antiEntropyInterval), ANTI_ENTROPY_SLACK);
+  return addTime(micros(exchanges * intervals * antiEntropyInterval), ANTI_ENTROPY_SLACK);
 }
 
 /** The reason why a write may leave earlier versions in place that its coordinator had not read; empty if none may. */

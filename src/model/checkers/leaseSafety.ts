@@ -1,6 +1,6 @@
 /** LeaseSafety: a leader has stopped acting by the time at which the controller replaces it automatically. */
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { between, later, type Micros, toMillis } from "../../base/units.ts";
+import { type Micros, maxTime, timeBetween, toMillis } from "../../base/units.ts";
 import type { ControllerEvent } from "../protocol/controller/controller.ts";
 import type { Effect } from "../protocol/replication/step.ts";
 
@@ -14,7 +14,7 @@ export class LeaseSafety {
   /** By the replaced leader. A violation removes the entry, so each failover counts once. */
   private readonly failovers = new Map<ReplicaId, Failover>();
 
-  appointed(
+  recordAppointment(
     at: Micros,
     { cause, previous, leader, term }: Extract<ControllerEvent, { kind: "leaderAppointed" }>,
   ): void {
@@ -28,10 +28,10 @@ export class LeaseSafety {
     for (const effect of effects) {
       if (effect.kind !== "send" || effect.message.kind !== "appendEntries") continue;
       const { term, round, entries } = effect.message;
-      const actedAt = later(round, entries.at(-1)?.appendedAt ?? round);
+      const actedAt = maxTime(round, entries.at(-1)?.appendedAt ?? round);
       if (term !== failover.endedTerm || actedAt <= failover.at) continue;
       this.failovers.delete(id);
-      const overlap = Math.ceil(toMillis(between(failover.at, actedAt)));
+      const overlap = Math.ceil(toMillis(timeBetween(failover.at, actedAt)));
       return `${nameOf(id)} still acted as the leader ${overlap} ms after the controller had appointed ${nameOf(failover.successor)}.`;
     }
     return undefined;

@@ -2,11 +2,11 @@
  * Checks linearizability during a run, separately for each item, which is sufficient (Herlihy and Wing 1990). See
  * `atomicRegister.ts` for the algorithm. Every put creates a unique version, and a read returns that version.
  *
- * The check is exact for puts and reads, provided that {@link Linearizability.placed} announces every version before a
- * read can return it. It never reports a false violation, but may miss one if several deletes explain an absence, if a
- * version's write was never announced, if two leaders in one term assign the same version, or if an item has more than
- * {@link MAX_UNKNOWN_WRITES} writes without an outcome. An operation that ends in the microsecond in which another
- * starts is concurrent with it.
+ * The check is exact for puts and reads, provided that {@link Linearizability.recordVersion} announces every version
+ * before a read can return it. It never reports a false violation, but may miss one if several deletes explain an
+ * absence, if a version's write was never announced, if two leaders in one term assign the same version, or if an item
+ * has more than {@link MAX_UNKNOWN_WRITES} writes without an outcome. An operation that ends in the microsecond in
+ * which another starts is concurrent with it.
  */
 
 import { type ClientId, nameOf } from "../../base/ids.ts";
@@ -26,7 +26,7 @@ export interface LinearizabilityViolation {
    * The write that contradicts the answer, if known. The violation counts only if that write was guaranteed to be
    * durable.
    */
-  readonly missed: Zone | undefined;
+  readonly missedWrite: Zone | undefined;
   readonly message: string;
 }
 
@@ -43,7 +43,7 @@ interface Operation {
   readonly startedAt: Micros;
   /** The latest version that the write has got; undefined for other operations. */
   version: Version | undefined;
-  givenUp: boolean;
+  isAbandoned: boolean;
 }
 
 /** The key of an operation: its request id, or a negative number if it repeats an earlier write request. */
@@ -52,7 +52,7 @@ type OperationKey = number;
 interface ItemState {
   readonly register: AtomicRegisterChecker;
   /** Keys of the writes with an unknown outcome, the oldest first. */
-  readonly givenUp: OperationKey[];
+  readonly abandonedKeys: OperationKey[];
 }
 
 /** Checks linearizability while a run continues: it is told of all requests, versions and answers. */
@@ -71,12 +71,12 @@ export class Linearizability {
   }
 
   /** Records that a client has started to read the item `id`. */
-  asked(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
+  beginRead(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
     this.openOperation("read", at, client, requestId, id).entry.register.startRead(at);
   }
 
   /** Records that a client has started to write. Do not call this for a repetition that a leader recognises. */
-  wrote(at: Micros, client: ClientId, requestId: RequestId, kind: "put" | "delete", id: string): void {
+  beginWrite(at: Micros, client: ClientId, requestId: RequestId, kind: "put" | "delete", id: string): void {
     const key = this.nextKey(requestId);
     const operation = this.openOperation(kind, at, client, key, id);
     const { register } = operation.entry;
@@ -86,7 +86,7 @@ export class Linearizability {
   }
 
   /** Records a write's version. Every append of every replica may be passed here: a known version costs one look-up. */
-  placed(requestId: RequestId, version: Version): LinearizabilityViolation | undefined {
+  recordVersion(requestId: RequestId, version: Version): LinearizabilityViolation | undefined {
     const key = this.writerOf(requestId, version);
     const operation = this.operations.get(key);
     if (operation?.kind !== "put") return undefined;
@@ -94,29 +94,29 @@ export class Linearizability {
     if (previousVersion !== undefined && compareVersions(previousVersion, version) === 0) return undefined;
     operation.version = version;
     const { entry, startedAt } = operation;
-    const conflict = entry.register.place(version, key, startedAt, previousVersion === undefined);
+    const conflict = entry.register.recordVersion(version, key, startedAt, previousVersion === undefined);
     return conflict === undefined ? undefined : createWriteViolation(operation, version, conflict);
   }
 
   /** Records the acknowledgement of a write, even if its client had given up. */
   acknowledged(at: Micros, requestId: RequestId, version: Version): LinearizabilityViolation | undefined {
-    const violation = this.placed(requestId, version);
+    const violation = this.recordVersion(requestId, version);
     const key = this.writerOf(requestId, version);
     const operation = this.close(key);
     if (operation?.kind === "put") operation.entry.register.endPut(version, at);
     if (operation?.kind === "delete") operation.entry.register.endDelete(key, at);
     // The acknowledged attempt may be an earlier one. Then the outcome of the last attempt stays unknown.
-    this.ended(requestId);
+    this.abandonRequest(requestId);
     return violation;
   }
 
-  /** True if {@link answered} would accept this answer without checking it. */
+  /** True if {@link checkAnswer} would accept this answer without checking it. */
   skips(requestId: RequestId, version: Version | undefined): boolean {
     return this.operations.get(requestId)?.entry.register.skips(version) === true;
   }
 
   /** Checks the answer to a read. `version` is the item's version, or undefined if the item was absent. */
-  answered(at: Micros, requestId: RequestId, version: Version | undefined): LinearizabilityViolation | undefined {
+  checkAnswer(at: Micros, requestId: RequestId, version: Version | undefined): LinearizabilityViolation | undefined {
     const operation = this.close(requestId);
     if (operation?.kind !== "read") return undefined;
     const conflict = operation.entry.register.endRead(version, operation.startedAt, at);
@@ -124,19 +124,19 @@ export class Linearizability {
   }
 
   /** Records that a client has given up a request. A write may still take effect, even a refused one if duplicated. */
-  ended(requestId: RequestId): void {
+  abandonRequest(requestId: RequestId): void {
     const key = this.attemptsByRequest.get(requestId)?.at(-1)?.key ?? requestId;
     const operation = this.operations.get(key);
-    if (operation === undefined || operation.givenUp) return;
+    if (operation === undefined || operation.isAbandoned) return;
     const { kind, entry, startedAt } = operation;
     if (kind === "read") {
       this.operations.delete(key);
       entry.register.dropRead(startedAt);
       return;
     }
-    operation.givenUp = true;
-    entry.givenUp.push(key);
-    if (entry.givenUp.length > MAX_UNKNOWN_WRITES) this.forgetOldest(entry);
+    operation.isAbandoned = true;
+    entry.abandonedKeys.push(key);
+    if (entry.abandonedKeys.length > MAX_UNKNOWN_WRITES) this.forgetOldest(entry);
   }
 
   private nextKey(requestId: RequestId): OperationKey {
@@ -171,10 +171,10 @@ export class Linearizability {
   ): Operation {
     let entry = this.ids.get(id);
     if (entry === undefined) {
-      entry = { register: new AtomicRegisterChecker(this.initial(id)), givenUp: [] };
+      entry = { register: new AtomicRegisterChecker(this.initial(id)), abandonedKeys: [] };
       this.ids.set(id, entry);
     }
-    const operation = { key, kind, client, id, entry, startedAt, version: undefined, givenUp: false };
+    const operation = { key, kind, client, id, entry, startedAt, version: undefined, isAbandoned: false };
     this.operations.set(key, operation);
     return operation;
   }
@@ -183,13 +183,13 @@ export class Linearizability {
     const operation = this.operations.get(key);
     if (operation === undefined) return undefined;
     this.operations.delete(key);
-    const { givenUp } = operation.entry;
-    if (operation.givenUp) givenUp.splice(givenUp.indexOf(key), 1);
+    const { abandonedKeys } = operation.entry;
+    if (operation.isAbandoned) abandonedKeys.splice(abandonedKeys.indexOf(key), 1);
     return operation;
   }
 
-  private forgetOldest({ givenUp, register }: ItemState): void {
-    const oldest = givenUp.shift();
+  private forgetOldest({ abandonedKeys, register }: ItemState): void {
+    const oldest = abandonedKeys.shift();
     const operation = oldest === undefined ? undefined : this.operations.get(oldest);
     if (oldest === undefined || operation === undefined) return;
     this.operations.delete(oldest);
@@ -211,7 +211,7 @@ function createReadViolation(
   const reasonText =
     replacedBy === undefined ? "which nobody had written" : `although ${writer} had already taken effect`;
   const message = `${nameOf(client)} ${resultText}, ${reasonText}.`;
-  return { name: "Linearizability", askedAt: startedAt, missed: replacedBy, message };
+  return { name: "Linearizability", askedAt: startedAt, missedWrite: replacedBy, message };
 }
 
 function createWriteViolation(
@@ -221,5 +221,5 @@ function createWriteViolation(
 ): LinearizabilityViolation {
   const write = `${describeVersion(version)}, which ${nameOf(client)} wrote`;
   const message = `Reads returned ${quoteIfAmbiguous(id)} as of ${write}, before that write could have taken effect.`;
-  return { name: "Linearizability", askedAt: startedAt, missed: replacedBy, message };
+  return { name: "Linearizability", askedAt: startedAt, missedWrite: replacedBy, message };
 }

@@ -6,21 +6,21 @@
  * lack of it is noticed up to two timeouts late.
  */
 import { nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
-import { after, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
-import { type HealthHistory, TOO_BUSY, timeBefore } from "./healthHistory.ts";
+import { addTime, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
+import { type HealthHistory, OVERLOAD_EXEMPTION, timeBefore } from "./healthHistory.ts";
 
 /** A span in which the cluster should have made progress and did not. */
 export interface LivenessViolation {
   readonly name: "Liveness";
   /** Why the guarantee did not apply regardless of the settings; otherwise empty. */
-  readonly excuse: string;
+  readonly exemption: string;
   /** The start of the span. The violation counts if liveness was guaranteed at that time. */
   readonly since: Micros;
   readonly message: string;
 }
 
 /** Length of the span within which there must be progress, as a number of largest election timeouts. */
-export const TIMEOUTS_IN_SPAN = 10;
+export const PROGRESS_WINDOW_IN_TIMEOUTS = 10;
 
 /** A record of pending entries: everything up to `index` was in the leader's log at time `at`. */
 interface PendingMark {
@@ -32,19 +32,19 @@ interface Leadership {
   readonly id: ReplicaId;
   readonly term: Term;
   readonly noopIndex: number;
-  /** Records of pending entries, the oldest first; at most one more than {@link TIMEOUTS_IN_SPAN}. */
+  /** Records of pending entries, the oldest first; at most one more than {@link PROGRESS_WINDOW_IN_TIMEOUTS}. */
   readonly pending: PendingMark[];
   /** True once the leader has committed its no-op. */
-  commits: boolean;
+  hasCommitted: boolean;
   /** True while the leader has committed everything in its log. */
   isSettled: boolean;
-  /** The health history's change counter when `connected` was computed. */
+  /** The health history's change counter when `isConnected` was computed. */
   changesSeen: number;
-  connected: boolean;
+  isConnected: boolean;
 }
 
 interface LeaderObservation {
-  readonly leads: boolean;
+  readonly isLeader: boolean;
   readonly term: Term;
   readonly commitIndex: number;
   readonly lastIndex: number;
@@ -64,7 +64,7 @@ export class Liveness {
   constructor(health: HealthHistory, at: Micros = ZERO) {
     this.health = health;
     this.lastLedAt = at;
-    this.nextCheckAt = after(at, health.longestTimeout);
+    this.nextCheckAt = addTime(at, health.longestTimeout);
   }
 
   /** A shorter check for a replica that has not changed. Returns false if entries are pending: call {@link observe}. */
@@ -78,19 +78,19 @@ export class Liveness {
 
   observe(at: Micros, id: ReplicaId, observation: LeaderObservation): void {
     const current = this.leaderships[id];
-    if (!observation.leads) {
-      this.stopped(at, id);
+    if (!observation.isLeader) {
+      this.recordStop(at, id);
       return;
     }
     const leadership = current?.term === observation.term ? current : this.begin(id, observation);
-    leadership.commits ||= observation.commitIndex >= leadership.noopIndex;
+    leadership.hasCommitted ||= observation.commitIndex >= leadership.noopIndex;
     leadership.isSettled = observation.lastIndex <= observation.commitIndex;
     this.markPending(at, leadership, observation);
     this.noteLeading(at, leadership);
   }
 
   /** Records that a replica no longer leads: it is a follower, or it has crashed. */
-  stopped(at: Micros, id: ReplicaId): void {
+  recordStop(at: Micros, id: ReplicaId): void {
     const leadership = this.leaderships[id];
     if (leadership === undefined) return;
     this.noteLeading(at, leadership);
@@ -101,9 +101,9 @@ export class Liveness {
   check(at: Micros): LivenessViolation | undefined {
     if (at < this.nextCheckAt) return undefined;
     const { longestTimeout } = this.health;
-    this.nextCheckAt = after(at, longestTimeout);
+    this.nextCheckAt = addTime(at, longestTimeout);
     for (const leadership of this.leaderships) if (leadership !== undefined) this.noteLeading(at, leadership);
-    const since = timeBefore(at, micros(longestTimeout * TIMEOUTS_IN_SPAN));
+    const since = timeBefore(at, micros(longestTimeout * PROGRESS_WINDOW_IN_TIMEOUTS));
     if (since < 0) return undefined;
     return this.lastLedAt <= since ? this.checkMissingLeader(at, since) : this.checkStuckWrite(at, since);
   }
@@ -113,7 +113,7 @@ export class Liveness {
     const since = timeBefore(at, this.health.longestTimeout);
     return !this.leaderships.some(
       (leadership) =>
-        leadership?.commits &&
+        leadership?.hasCommitted &&
         (leadership.pending[0]?.at ?? at) > since &&
         this.health.reachesMajority(leadership.id, at),
     );
@@ -125,10 +125,10 @@ export class Liveness {
       term,
       noopIndex: lastIndex,
       pending: [],
-      commits: false,
+      hasCommitted: false,
       isSettled: false,
       changesSeen: -1,
-      connected: false,
+      isConnected: false,
     };
     this.leaderships[id] = leadership;
     return leadership;
@@ -136,7 +136,7 @@ export class Liveness {
 
   private markPending(at: Micros, { pending }: Leadership, { commitIndex, lastIndex }: LeaderObservation): void {
     while (pending[0] !== undefined && pending[0].index <= commitIndex) pending.shift();
-    if (lastIndex <= commitIndex || pending.length > TIMEOUTS_IN_SPAN) return;
+    if (lastIndex <= commitIndex || pending.length > PROGRESS_WINDOW_IN_TIMEOUTS) return;
     const newest = pending.at(-1);
     const isNew = newest === undefined || newest.index < lastIndex;
     if (isNew && (newest === undefined || at - newest.at >= this.health.longestTimeout)) {
@@ -145,17 +145,17 @@ export class Liveness {
   }
 
   private noteLeading(at: Micros, leadership: Leadership): void {
-    if (!leadership.commits) return;
+    if (!leadership.hasCommitted) return;
     const { changes } = this.health;
     if (leadership.changesSeen !== changes) {
       leadership.changesSeen = changes;
-      leadership.connected = this.health.reachesMajority(leadership.id, at);
+      leadership.isConnected = this.health.reachesMajority(leadership.id, at);
     }
-    if (leadership.connected) this.lastLedAt = at;
+    if (leadership.isConnected) this.lastLedAt = at;
   }
 
   private exemptionSince(since: Micros): string {
-    return this.health.isTooBusy(since, since) ? TOO_BUSY : "";
+    return this.health.isBlockedByOverload(since, since) ? OVERLOAD_EXEMPTION : "";
   }
 
   private checkMissingLeader(at: Micros, since: Micros): LivenessViolation | undefined {
@@ -163,11 +163,11 @@ export class Liveness {
     if (majority === undefined) return undefined;
     this.lastLedAt = at;
     const majorityNames = majority.map(nameOf).join(", ");
-    const missingText = this.leaderships.some((leadership) => leadership?.commits === false)
+    const missingText = this.leaderships.some((leadership) => leadership?.hasCommitted === false)
       ? "a leader that could commit"
       : "a leader";
     const message = `${majorityNames} have been healthy and connected for ${toSeconds(micros(at - since))} s without ${missingText}.`;
-    return { name: "Liveness", since, message, excuse: this.exemptionSince(since) };
+    return { name: "Liveness", since, message, exemption: this.exemptionSince(since) };
   }
 
   private checkStuckWrite(at: Micros, since: Micros): LivenessViolation | undefined {
@@ -181,7 +181,7 @@ export class Liveness {
       const waitedSeconds = toSeconds(micros(at - oldest.at));
       const majorityNames = majority.map(nameOf).join(", ");
       const message = `${nameOf(leadership.id)} has led a majority while ${majorityNames} were healthy and connected, but entry ${oldest.index} has not committed for ${waitedSeconds} s.`;
-      return { name: "Liveness", since: oldest.at, message, excuse: this.exemptionSince(since) };
+      return { name: "Liveness", since: oldest.at, message, exemption: this.exemptionSince(since) };
     }
     return undefined;
   }

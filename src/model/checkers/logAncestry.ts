@@ -14,7 +14,7 @@ export class LogAncestry {
   private readonly endBefore = new Map<Term, Version>();
 
   /** Records that the leader of `term` was elected when its log ended with `end`. Of two leaders the first counts. */
-  led(term: Term, end: Version): void {
+  recordElection(term: Term, end: Version): void {
     if (end.term >= term || this.endBefore.has(term)) return;
     this.endBefore.set(term, end);
     if (this.endBefore.size <= MAX_ELECTIONS) return;

@@ -16,9 +16,9 @@ import { lastIndexOf, type Observation, observedEntryAt, observedTermAt } from "
 interface SeenEntry {
   readonly entry: Entry;
   readonly termBefore: Term;
-  readonly seenAt: ReplicaId;
+  readonly seenOn: ReplicaId;
   /** Entries with other terms that replicas had at this index before. */
-  readonly older: SeenEntry | undefined;
+  readonly previous: SeenEntry | undefined;
 }
 
 /** True for equal embeddings. A damaged record has another embedding than the one that was written. */
@@ -56,9 +56,9 @@ export class LogMatching implements Checker {
     const { index, term } = entry;
     const newest = this.entriesByIndex.get(index);
     let seenEntry = newest;
-    while (seenEntry !== undefined && seenEntry.entry.term !== term) seenEntry = seenEntry.older;
+    while (seenEntry !== undefined && seenEntry.entry.term !== term) seenEntry = seenEntry.previous;
     if (seenEntry === undefined) {
-      this.entriesByIndex.set(index, { entry, termBefore, seenAt: observed.replicaId, older: newest });
+      this.entriesByIndex.set(index, { entry, termBefore, seenOn: observed.replicaId, previous: newest });
       return undefined;
     }
     if (seenEntry.termBefore === termBefore && sameContent(seenEntry.entry, entry)) return undefined;
@@ -66,10 +66,10 @@ export class LogMatching implements Checker {
     return {
       verdict: this.name,
       at: observed.at,
-      replicas: [observed.replicaId, seenEntry.seenAt],
+      replicas: [observed.replicaId, seenEntry.seenOn],
       term,
       index: logIndex(mismatchIndex),
-      what: `${nameOf(observed.replicaId)} and ${nameOf(seenEntry.seenAt)} share entry ${index} of term ${term}, but not entry ${mismatchIndex}.`,
+      description: `${nameOf(observed.replicaId)} and ${nameOf(seenEntry.seenOn)} share entry ${index} of term ${term}, but not entry ${mismatchIndex}.`,
     };
   }
 

@@ -4,7 +4,7 @@
  * linearizability", CCPE 29, 2017). It searches for an order of each register's operations, so several writes may have
  * the same value, and may take exponential time. The checker that works during a run is tested against it.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { findImpossibleRead } from "./impossibleRead.ts";
 import type { HistoryOperation, RegisterValue } from "./operationHistory.ts";
 
@@ -22,7 +22,7 @@ interface NonLinearizableResult {
   readonly linearizable: false;
   readonly answer: HistoryOperation;
   /** Values that the register may have had when that operation ended; empty if these were not searched for. */
-  readonly held: readonly RegisterValue[];
+  readonly possibleValues: readonly RegisterValue[];
 }
 
 export interface HistoryOptions {
@@ -57,7 +57,7 @@ interface InitialValue {
 interface Point {
   readonly operation: IndexedOperation;
   readonly isEnd: boolean;
-  before: Point | undefined;
+  previous: Point | undefined;
   next: Point | undefined;
 }
 
@@ -93,7 +93,7 @@ function readsCurrentValue(state: State, { kind, value }: HistoryOperation): boo
 interface LinearizedOperation {
   readonly operation: IndexedOperation;
   readonly state: State;
-  readonly top: number;
+  readonly orderedEnd: number;
 }
 
 /** The search for an order of one register's operations. */
@@ -164,10 +164,15 @@ class Search {
   }
 
   /** The result after {@link run} has found no order. */
-  unexplained(): NonLinearizableResult {
-    const { index: _, start: _start, end: _end, ...answer } = present(this.#blockingEnd, "an end in the way").operation;
-    const held = [...this.#valuesAtBlockingEnd].filter((state) => state !== UNKNOWN);
-    return { linearizable: false, answer, held };
+  describeFailure(): NonLinearizableResult {
+    const {
+      index: _,
+      start: _start,
+      end: _end,
+      ...answer
+    } = assertDefined(this.#blockingEnd, "an end in the way").operation;
+    const possibleValues = [...this.#valuesAtBlockingEnd].filter((state) => state !== UNKNOWN);
+    return { linearizable: false, answer, possibleValues };
   }
 
   /** The next operation to try: a read of the current value if there is one, else the first. */
@@ -189,7 +194,7 @@ class Search {
     if (!this.#matchesValue(operation)) return false;
     const orderedEnd = Math.max(this.#orderedEnd, operation.index + 1);
     if (!this.#isNew(operation.value, operation, orderedEnd)) return false;
-    this.#stack.push({ operation, state: this.#state, top: this.#orderedEnd });
+    this.#stack.push({ operation, state: this.#state, orderedEnd: this.#orderedEnd });
     this.#state = operation.value;
     this.#orderedEnd = orderedEnd;
     for (const point of [operation.start, operation.end]) if (point !== undefined) this.#unlink(point);
@@ -218,23 +223,23 @@ class Search {
     return this.#numbers.size - 1;
   }
 
-  #backtrack({ operation, state, top }: LinearizedOperation): void {
+  #backtrack({ operation, state, orderedEnd }: LinearizedOperation): void {
     this.#state = state;
-    this.#orderedEnd = top;
+    this.#orderedEnd = orderedEnd;
     for (const point of [operation.end, operation.start]) if (point !== undefined) this.#relink(point);
     if (operation.end !== undefined) this.#unorderedCount += 1;
   }
 
   #unlink(point: Point): void {
-    if (point.before === undefined) this.#head.next = point.next;
-    else point.before.next = point.next;
-    if (point.next !== undefined) point.next.before = point.before;
+    if (point.previous === undefined) this.#head.next = point.next;
+    else point.previous.next = point.next;
+    if (point.next !== undefined) point.next.previous = point.previous;
   }
 
   #relink(point: Point): void {
-    if (point.before === undefined) this.#head.next = point;
-    else point.before.next = point;
-    if (point.next !== undefined) point.next.before = point;
+    if (point.previous === undefined) this.#head.next = point;
+    else point.previous.next = point;
+    if (point.next !== undefined) point.next.previous = point;
   }
 
   #noteBlocked(end: Point): void {
@@ -250,15 +255,15 @@ class Search {
 function linkPoints(operations: readonly IndexedOperation[]): Point | undefined {
   const points: Point[] = [];
   for (const operation of operations) {
-    operation.start = { operation, isEnd: false, before: undefined, next: undefined };
+    operation.start = { operation, isEnd: false, previous: undefined, next: undefined };
     points.push(operation.start);
     if (!Number.isFinite(operation.endedAt)) continue;
-    operation.end = { operation, isEnd: true, before: undefined, next: undefined };
+    operation.end = { operation, isEnd: true, previous: undefined, next: undefined };
     points.push(operation.end);
   }
   points.sort(comparePoints);
   for (const [position, point] of points.entries()) {
-    point.before = points[position - 1];
+    point.previous = points[position - 1];
     point.next = points[position + 1];
   }
   return points[0];
@@ -310,7 +315,7 @@ export function checkHistory(operations: readonly HistoryOperation[], options: H
   const search = (keyOperations: readonly HistoryOperation[], initialValue: InitialValue, maxSteps = limit) => {
     const searcher = new Search(dropUnobservedWrites(keyOperations), initialValue, maxSteps, isOver);
     const isLinearizable = searcher.run();
-    return isLinearizable === false ? searcher.unexplained() : isLinearizable;
+    return isLinearizable === false ? searcher.describeFailure() : isLinearizable;
   };
   /** Searches for a short time. If that decides nothing, it looks for an impossible answer, and searches up to that. */
   const decideSoon = (keyOperations: readonly HistoryOperation[], initialValue: InitialValue) => {
@@ -319,7 +324,9 @@ export function checkHistory(operations: readonly HistoryOperation[], options: H
       result === undefined ? findImpossibleRead(keyOperations, initialValue.initial, initialValue.mayBegin) : undefined;
     if (answer === undefined) return result;
     const prefixResult = search(operationsBefore(answer.endedAt, keyOperations), initialValue);
-    return typeof prefixResult === "object" ? prefixResult : ({ linearizable: false, answer, held: [] } as const);
+    return typeof prefixResult === "object"
+      ? prefixResult
+      : ({ linearizable: false, answer, possibleValues: [] } as const);
   };
   let first: NonLinearizableResult | undefined;
   let undecidedKeys = [...byKey(operations)];

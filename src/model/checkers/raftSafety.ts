@@ -32,8 +32,8 @@ export class SafetyChecks {
   }
 
   /** True if the replica's role, term, commit index and last applied entry are as in its last observation. */
-  showsTheSame(id: ReplicaId, incarnation: number, observed: CheckedState): boolean {
-    return this.trackers[slotOf(id)]?.showsTheSame(incarnation, observed) === true;
+  hasSameRaftState(id: ReplicaId, incarnation: number, observed: CheckedState): boolean {
+    return this.trackers[slotOf(id)]?.hasSameRaftState(incarnation, observed) === true;
   }
 
   /** True if {@link observe} would find nothing new. This takes only a few comparisons, and no observation. */
@@ -46,7 +46,7 @@ export class SafetyChecks {
     if (this.isUnchanged(replicaId, incarnation, observed, log)) return;
     const tracker = this.trackers[slotOf(replicaId)] ?? new ChangeTracker();
     this.trackers[slotOf(replicaId)] = tracker;
-    const change = tracker.note(observed);
+    const change = tracker.recordAndDiff(observed);
     for (const checker of this.checkers) {
       const violation = checker.observe(observed, change);
       if (violation !== undefined && !this.violations.has(checker.name)) this.violations.set(checker.name, violation);

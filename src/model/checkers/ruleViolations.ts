@@ -11,11 +11,11 @@ export type GuardingRule = Exclude<keyof Rules, "learnersFirst" | "strictReconfi
 interface RuleViolation {
   readonly rule: GuardingRule;
   /** The guarantees that can be violated. The first is the rule's main purpose. */
-  readonly breaks: readonly [VerdictName, ...VerdictName[]];
+  readonly violates: readonly [VerdictName, ...VerdictName[]];
   /** True if the damage stays in the logs, so that enabling the rule again does not restore the guarantees. */
-  readonly lasting: boolean;
+  readonly isPermanent: boolean;
   /** Tells the user how the first guarantee is violated. */
-  readonly how: string;
+  readonly explanation: string;
 }
 
 /** The read guarantees, which can be violated whenever a committed entry can be lost. */
@@ -27,86 +27,89 @@ const LOSSES_AND_LEADERS = ["AcknowledgedWritesKept", "Liveness", "LeaderStabili
 export const VIOLATIONS_WITHOUT_RULE: readonly RuleViolation[] = [
   {
     rule: "logUpToDateCheck",
-    breaks: ["LeaderCompleteness", "StateMachineSafety", ...LOSSES],
-    lasting: true,
-    how: "A replica that is missing committed entries is elected, and overwrites them.",
+    violates: ["LeaderCompleteness", "StateMachineSafety", ...LOSSES],
+    isPermanent: true,
+    explanation: "A replica that is missing committed entries is elected, and overwrites them.",
   },
   {
     rule: "commitCurrentTermOnly",
-    breaks: ["LeaderCompleteness", "StateMachineSafety", "AcknowledgedWritesKept", ...READ_GUARANTEES],
-    lasting: true,
-    how: "An entry from an older term counts as committed, and a leader that never had it overwrites it (Raft's Figure 8).",
+    violates: ["LeaderCompleteness", "StateMachineSafety", "AcknowledgedWritesKept", ...READ_GUARANTEES],
+    isPermanent: true,
+    explanation:
+      "An entry from an older term counts as committed, and a leader that never had it overwrites it (Raft's Figure 8).",
   },
   {
     rule: "keepVoteForTerm",
-    breaks: ["ElectionSafety", "StateMachineSafety", "LogMatching", "LeaderCompleteness", ...LOSSES_AND_LEADERS],
-    lasting: true,
-    how: "A replica votes twice in one term, and two candidates win it.",
+    violates: ["ElectionSafety", "StateMachineSafety", "LogMatching", "LeaderCompleteness", ...LOSSES_AND_LEADERS],
+    isPermanent: true,
+    explanation: "A replica votes twice in one term, and two candidates win it.",
   },
   {
     rule: "persistTermAndVote",
-    breaks: ["ElectionSafety", "LeaderCompleteness", "LogMatching", "StateMachineSafety", ...LOSSES_AND_LEADERS],
-    lasting: true,
-    how: "A replica restarts and votes a second time in the same term.",
+    violates: ["ElectionSafety", "LeaderCompleteness", "LogMatching", "StateMachineSafety", ...LOSSES_AND_LEADERS],
+    isPermanent: true,
+    explanation: "A replica restarts and votes a second time in the same term.",
   },
   {
     rule: "persistLog",
-    breaks: ["StateMachineSafety", "LeaderCompleteness", ...LOSSES],
-    lasting: true,
-    how: "Replicas lose committed entries when they restart, and elect a leader that does not have them.",
+    violates: ["StateMachineSafety", "LeaderCompleteness", ...LOSSES],
+    isPermanent: true,
+    explanation: "Replicas lose committed entries when they restart, and elect a leader that does not have them.",
   },
   {
     rule: "logConsistencyCheck",
-    breaks: ["LogMatching", "StateMachineSafety", "LeaderCompleteness", ...LOSSES],
-    lasting: true,
-    how: "A follower appends entries to a log that differs from the leader's.",
+    violates: ["LogMatching", "StateMachineSafety", "LeaderCompleteness", ...LOSSES],
+    isPermanent: true,
+    explanation: "A follower appends entries to a log that differs from the leader's.",
   },
   {
     rule: "rejectStaleTerms",
-    breaks: ["StateMachineSafety", "LeaderCompleteness", "LogMatching", ...LOSSES],
-    lasting: true,
-    how: "A deposed leader still finds followers, and overwrites entries that a later leader committed.",
+    violates: ["StateMachineSafety", "LeaderCompleteness", "LogMatching", ...LOSSES],
+    isPermanent: true,
+    explanation: "A deposed leader still finds followers, and overwrites entries that a later leader committed.",
   },
   {
     rule: "readConfirmation",
-    breaks: ["Linearizability", "FreshReads", "MonotonicReads", "ReadYourWrites"],
-    lasting: false,
-    how: "A leader that does not know it is deposed serves stale reads.",
+    violates: ["Linearizability", "FreshReads", "MonotonicReads", "ReadYourWrites"],
+    isPermanent: false,
+    explanation: "A leader that does not know it is deposed serves stale reads.",
   },
   {
     rule: "quorumReadWaits",
-    breaks: ["Linearizability", "FreshReads", "MonotonicReads", "ReadYourWrites"],
-    lasting: false,
-    how: "R replicas answer a read before they have applied a write that is already in their logs.",
+    violates: ["Linearizability", "FreshReads", "MonotonicReads", "ReadYourWrites"],
+    isPermanent: false,
+    explanation: "R replicas answer a read before they have applied a write that is already in their logs.",
   },
   {
     rule: "checksum",
-    breaks: ["LogMatching", "StateMachineSafety"],
-    lasting: false,
-    how: "A corrupt record goes undetected. The replica serves it, and replicates it when it is leader.",
+    violates: ["LogMatching", "StateMachineSafety"],
+    isPermanent: false,
+    explanation: "A corrupt record goes undetected. The replica serves it, and replicates it when it is leader.",
   },
   {
     rule: "preVote",
-    breaks: ["LeaderStability", "Liveness"],
-    lasting: false,
-    how: "An isolated replica rejoins with a higher term and deposes a healthy leader.",
+    violates: ["LeaderStability", "Liveness"],
+    isPermanent: false,
+    explanation: "An isolated replica rejoins with a higher term and deposes a healthy leader.",
   },
   {
     rule: "checkQuorum",
-    breaks: ["Liveness"],
-    lasting: false,
-    how: "A leader that can send but not receive stays leader, and its heartbeats prevent an election.",
+    violates: ["Liveness"],
+    isPermanent: false,
+    explanation: "A leader that can send but not receive stays leader, and its heartbeats prevent an election.",
   },
   {
     rule: "oneChangeAtATime",
-    breaks: ["LeaderCompleteness", "ElectionSafety", "StateMachineSafety", "LogMatching", ...LOSSES_AND_LEADERS],
-    lasting: true,
-    how: "Two concurrent membership changes create two majorities that do not overlap, and both commit entries.",
+    violates: ["LeaderCompleteness", "ElectionSafety", "StateMachineSafety", "LogMatching", ...LOSSES_AND_LEADERS],
+    isPermanent: true,
+    explanation:
+      "Two concurrent membership changes create two majorities that do not overlap, and both commit entries.",
   },
   {
     rule: "commitBeforeChange",
-    breaks: ["LeaderCompleteness", "ElectionSafety", "StateMachineSafety", "LogMatching", ...LOSSES_AND_LEADERS],
-    lasting: true,
-    how: "A former leader returns with a configuration that no other replica has, and is elected by a majority of that configuration.",
+    violates: ["LeaderCompleteness", "ElectionSafety", "StateMachineSafety", "LogMatching", ...LOSSES_AND_LEADERS],
+    isPermanent: true,
+    explanation:
+      "A former leader returns with a configuration that no other replica has, and is elected by a majority of that configuration.",
   },
 ];

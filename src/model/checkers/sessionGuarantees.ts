@@ -20,7 +20,7 @@ export interface SessionViolation {
    * The oldest version that the read could validly return. The violation counts only if that version was guaranteed to
    * be durable.
    */
-  readonly missed: Version;
+  readonly missedVersion: Version;
   readonly message: string;
 }
 
@@ -56,7 +56,7 @@ export class SessionChecker {
   }
 
   /** Records that a client has started to read the item `id`. */
-  asked(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
+  beginRead(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
     const key = sessionKey(client, id);
     this.openReads.set(requestId, {
       at,
@@ -72,12 +72,12 @@ export class SessionChecker {
   }
 
   /** Forgets a read that its client gave up. */
-  ended(requestId: RequestId): void {
+  abandonRequest(requestId: RequestId): void {
     this.openReads.delete(requestId);
   }
 
   /** Checks an answer with the item's `version`, or with no item. The replica had applied its log up to `applied`. */
-  answered(
+  checkAnswer(
     client: ClientId,
     requestId: RequestId,
     version: Version | undefined,
@@ -99,7 +99,7 @@ export class SessionChecker {
       violations.push({
         name,
         askedAt,
-        missed: requiredVersion,
+        missedVersion: requiredVersion,
         message: `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of entry ${returnedVersion.logIndex}, ${description} ${requiredVersion.logIndex}.`,
       });
     };

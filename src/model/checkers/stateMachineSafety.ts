@@ -12,7 +12,7 @@ interface Applied {
   readonly term: Term;
   /** The client request of the entry; -1 at the end of a snapshot, where only the term is known. */
   readonly requestId: number;
-  readonly by: ReplicaId;
+  readonly appliedBy: ReplicaId;
 }
 
 export class StateMachineSafety implements Checker {
@@ -20,10 +20,10 @@ export class StateMachineSafety implements Checker {
   readonly sentence = "At every index all replicas apply the same entry.";
   private readonly applied = new Map<number, Applied>();
 
-  observe(observed: Observation, { before, firstNew }: ReplicaChange): Violation | undefined {
+  observe(observed: Observation, { previous, firstNew }: ReplicaChange): Violation | undefined {
     const { lastApplied, log, replicaId } = observed;
     // The entries applied in this event: those after the last applied one, and all that were replaced before it.
-    const appliedBefore = before === undefined ? 0 : Math.min(before.lastApplied, firstNew - 1);
+    const appliedBefore = previous === undefined ? 0 : Math.min(previous.lastApplied, firstNew - 1);
     const first = Math.max(appliedBefore + 1, log.snapshot.lastIncludedIndex, 1);
     if (first > lastApplied) return undefined;
     let violation: Violation | undefined;
@@ -31,7 +31,7 @@ export class StateMachineSafety implements Checker {
     for (let index = first; index <= lastApplied; index += 1) {
       const term = observedTermAt(log, index);
       if (term === undefined) continue;
-      const appliedHere = { term, requestId: observedEntryAt(log, index)?.requestId ?? -1, by: replicaId };
+      const appliedHere = { term, requestId: observedEntryAt(log, index)?.requestId ?? -1, appliedBy: replicaId };
       const appliedEarlier = this.applied.get(index);
       if (appliedEarlier === undefined) {
         this.applied.set(index, appliedHere);
@@ -53,11 +53,11 @@ export class StateMachineSafety implements Checker {
     return {
       verdict: this.name,
       at: observed.at,
-      replicas: [observed.replicaId, appliedEarlier.by],
+      replicas: [observed.replicaId, appliedEarlier.appliedBy],
       term: observed.currentTerm,
       index: logIndex(index),
       groups,
-      what: `${nameOf(observed.replicaId)} and ${nameOf(appliedEarlier.by)} applied different entries at index ${index}.`,
+      description: `${nameOf(observed.replicaId)} and ${nameOf(appliedEarlier.appliedBy)} applied different entries at index ${index}.`,
     };
   }
 }

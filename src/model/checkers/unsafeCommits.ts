@@ -13,7 +13,7 @@ interface Span {
   readonly term: Term;
   readonly first: number;
   last: number;
-  readonly because: string;
+  readonly reason: string;
 }
 
 /** Maximum number of spans that are remembered. A span ends with its term, or when the reason changes. */
@@ -35,7 +35,7 @@ export class UnsafeCommits {
   observe(at: Micros, id: ReplicaId, observed: ObservedState, log: LogView, withdrawnBy: string): void {
     const { role, commitIndex } = observed;
     const slot = slotOf(id);
-    const reason = withdrawnBy === "" ? this.lingeringReason(at, slot, observed.lateBy) : withdrawnBy;
+    const reason = withdrawnBy === "" ? this.lingeringReason(at, slot, observed.queueDelay) : withdrawnBy;
     if (withdrawnBy !== "") {
       this.lastReason = withdrawnBy;
       this.isPromised = false;
@@ -64,22 +64,21 @@ export class UnsafeCommits {
   }
 
   /** Why a committed entry's durability was not guaranteed; empty if it was guaranteed or the entry never committed. */
-  whyLoose({ term, logIndex }: Version): string {
+  whyUnsafe({ term, logIndex }: Version): string {
     return (
-      this.spans.findLast((span) => span.term === term && span.first <= logIndex && logIndex <= span.last)?.because ??
-      ""
+      this.spans.findLast((span) => span.term === term && span.first <= logIndex && logIndex <= span.last)?.reason ?? ""
     );
   }
 
   private add(term: Term, index: number, reason: string): void {
     const openSpan = this.spans.findLast(
-      (span) => span.term === term && span.because === reason && span.first <= index && index <= span.last + 1,
+      (span) => span.term === term && span.reason === reason && span.first <= index && index <= span.last + 1,
     );
     if (openSpan !== undefined) {
       if (index > openSpan.last) openSpan.last = index;
       return;
     }
-    this.spans.push({ term, first: index, last: index, because: reason });
+    this.spans.push({ term, first: index, last: index, reason });
     if (this.spans.length > MAX_SPANS) this.spans.shift();
   }
 }

@@ -1,6 +1,6 @@
 /** Upper bounds on message delays, on which the guarantees about progress depend. */
 import { isClient } from "../../base/ids.ts";
-import { after, later, type Micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, LinkQuality, MessageClass, NetworkConfig } from "../protocol/config/config.ts";
 import { longestLatency } from "../protocol/network/latency.ts";
 
@@ -27,7 +27,7 @@ export function maxDirectLatency({ latency, latencyByClass }: LinkQuality, messa
 
 /** The longest time of one way. Reordering holds a message back by up to the longest latency. */
 function maxOneWayLatency(link: LinkQuality, messageClass: MessageClass): Micros {
-  return after(maxDirectLatency(link, messageClass), link.reordering > 0 ? longestLatency(link.latency) : ZERO);
+  return addTime(maxDirectLatency(link, messageClass), link.reordering > 0 ? longestLatency(link.latency) : ZERO);
 }
 
 export function worstCaseTimingsOf(
@@ -36,13 +36,13 @@ export function worstCaseTimingsOf(
 ): WorstCaseTimings {
   const links = replicaLinks(network);
   const oneWayTimeOf = (messageClass: MessageClass) =>
-    after(
-      links.map((link) => maxOneWayLatency(link, messageClass)).reduce(later, network.minimumLatency),
+    addTime(
+      links.map((link) => maxOneWayLatency(link, messageClass)).reduce(maxTime, network.minimumLatency),
       processingCost,
     );
   const [request, reply] = [oneWayTimeOf("request"), oneWayTimeOf("reply")];
-  const answer = after(request, reply);
-  return { message: later(request, reply), answer, syncedAnswer: after(answer, diskSync) };
+  const answer = addTime(request, reply);
+  return { message: maxTime(request, reply), answer, syncedAnswer: addTime(answer, diskSync) };
 }
 
 /** The reason why these bounds do not hold; empty if they do. */

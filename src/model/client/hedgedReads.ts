@@ -3,8 +3,8 @@
  * replica too. The first answer wins.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, between, type Micros, NEVER, ZERO } from "../../base/units.ts";
-import { anyMayAnswer } from "../protocol/config/effectiveConfig.ts";
+import { addTime, type Micros, NEVER, timeBetween, ZERO } from "../../base/units.ts";
+import { canAnyReplicaAnswer } from "../protocol/config/effectiveConfig.ts";
 import {
   isAvoided,
   isDeclaredDown,
@@ -19,24 +19,24 @@ import { type ClientStepContext, sendTo } from "./stepContext.ts";
 /** Returns the time at which to hedge a new operation, or {@link NEVER}. Each read adds to the hedging budget. */
 export function scheduleHedge({ state, at, config }: ClientStepContext, request: ClientRequest): Micros {
   const { askAgainAfter } = config.workload;
-  if (request.kind === "write" || askAgainAfter === ZERO || !anyMayAnswer(config.cluster)) return NEVER;
-  state.inHand.credit = Math.min(state.inHand.credit + 1, MAX_HEDGE_BURST * READS_PER_HEDGE);
-  return after(at, askAgainAfter);
+  if (request.kind === "write" || askAgainAfter === ZERO || !canAnyReplicaAnswer(config.cluster)) return NEVER;
+  state.hedgeBudget.credit = Math.min(state.hedgeBudget.credit + 1, MAX_HEDGE_BURST * READS_PER_HEDGE);
+  return addTime(at, askAgainAfter);
 }
 
 /** Sends an overdue read to another replica. */
 export function hedgeRead(context: ClientStepContext, operation: ClientOperation): void {
-  operation.againAt = NEVER;
-  if (!anyMayAnswer(context.config.cluster)) return;
+  operation.overdueAt = NEVER;
+  if (!canAnyReplicaAnswer(context.config.cluster)) return;
   if (context.config.workload.readFailover === undefined) hedgeOnce(context, operation);
   else hedgeToNextReplica(context, operation);
 }
 
 /** The legacy behaviour, which saved runs rely on: a read goes to at most two replicas. */
 function hedgeOnce(context: ClientStepContext, operation: ClientOperation): void {
-  const { known } = context.state;
-  const nextTarget = pickResponsiveReplica(known, nextReplica(known, operation.target), context.at);
-  if (operation.awaiting && nextTarget !== operation.target && spendBudget(context))
+  const { backoffs } = context.state;
+  const nextTarget = pickResponsiveReplica(backoffs, nextReplica(backoffs, operation.target), context.at);
+  if (operation.isAwaitingReply && nextTarget !== operation.target && spendBudget(context))
     resend(context, operation, nextTarget);
 }
 
@@ -45,13 +45,13 @@ function hedgeToNextReplica(context: ClientStepContext, operation: ClientOperati
   const { askAgainAfter } = context.config.workload;
   const nextTarget = findUntriedReplica(context, operation);
   if (nextTarget === undefined || askAgainAfter === ZERO) return;
-  if (operation.awaiting && spendBudget(context, operation.unansweredBy !== undefined)) {
+  if (operation.isAwaitingReply && spendBudget(context, operation.unansweredBy !== undefined)) {
     operation.unansweredBy = [...(operation.unansweredBy ?? []), operation.target];
     resend(context, operation, nextTarget);
-    operation.againAt = after(context.at, askAgainAfter);
+    operation.overdueAt = addTime(context.at, askAgainAfter);
   } else {
     // Try again when the read is twice as old: later reads refill the budget.
-    operation.againAt = after(context.at, between(operation.askedAt, context.at));
+    operation.overdueAt = addTime(context.at, timeBetween(operation.askedAt, context.at));
   }
 }
 
@@ -60,18 +60,20 @@ function findUntriedReplica(
   { state, at }: ClientStepContext,
   { target, unansweredBy = [] }: ClientOperation,
 ): ReplicaId | undefined {
-  const untriedReplicas = knownVoters(state.known).filter((id) => !unansweredBy.includes(id));
+  const untriedReplicas = knownVoters(state.backoffs).filter((id) => !unansweredBy.includes(id));
   const rotation = [...untriedReplicas.filter((id) => id > target), ...untriedReplicas.filter((id) => id < target)];
-  return rotation.find((id) => !isAvoided(state.known, id, at) && !isDeclaredDown(state.known, id)) ?? rotation[0];
+  return (
+    rotation.find((id) => !isAvoided(state.backoffs, id, at) && !isDeclaredDown(state.backoffs, id)) ?? rotation[0]
+  );
 }
 
-function spendBudget({ state: { inHand } }: ClientStepContext, mayOverdraw = false): boolean {
-  if (inHand.credit < READS_PER_HEDGE && !mayOverdraw) return false;
-  inHand.credit -= READS_PER_HEDGE;
+function spendBudget({ state: { hedgeBudget } }: ClientStepContext, mayOverdraw = false): boolean {
+  if (hedgeBudget.credit < READS_PER_HEDGE && !mayOverdraw) return false;
+  hedgeBudget.credit -= READS_PER_HEDGE;
   return true;
 }
 
 function resend(context: ClientStepContext, operation: ClientOperation, to: ReplicaId): void {
-  recordTimeout(context.state.known, operation.target, operation.sentAt, context.at, context.config);
+  recordTimeout(context.state.backoffs, operation.target, operation.sentAt, context.at, context.config);
   sendTo(context, operation, to);
 }

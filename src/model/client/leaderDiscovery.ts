@@ -5,7 +5,7 @@
  */
 
 import type { ReplicaId, Term } from "../../base/ids.ts";
-import { after, between, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, NEVER, timeBetween, ZERO } from "../../base/units.ts";
 import { DEFAULT_WORKLOAD } from "../protocol/config/defaults.ts";
 import { onlyLeaderAnswers } from "../protocol/config/effectiveConfig.ts";
 import { knownVoters } from "./replicaBackoff.ts";
@@ -44,12 +44,14 @@ export function needsLeaderDiscovery(context: ClientStepContext, request: Client
  * whereas a write to a silent replica would end with an unknown outcome.
  */
 function chooseTarget({ search, believedLeader }: ClientState): ReplicaId {
-  return search?.refused === true ? search.tried : believedLeader;
+  return search?.refused === true ? search.triedReplica : believedLeader;
 }
 
 function sendNow(context: ClientStepContext, operation: ClientOperation, target: ReplicaId): void {
   sendTo(context, operation, target);
-  operation.againAt = isSticky(context) ? NEVER : after(context.at, context.config.workload.findLeaderAfter ?? NEVER);
+  operation.overdueAt = isSticky(context)
+    ? NEVER
+    : addTime(context.at, context.config.workload.findLeaderAfter ?? NEVER);
 }
 
 /** Every request starts with a message. Between two attempts to reconnect, it fails on the closed connection. */
@@ -58,7 +60,8 @@ export function sendFirstAttempt(
   operation: ClientOperation,
   chosenReplica?: ReplicaId,
 ): void {
-  const disconnectedReplica = findReconnectTime(context) === undefined ? undefined : context.state.reconnect?.lost;
+  const disconnectedReplica =
+    findReconnectTime(context) === undefined ? undefined : context.state.reconnect?.lostReplica;
   sendNow(context, operation, chosenReplica ?? disconnectedReplica ?? chooseTarget(context.state));
 }
 
@@ -69,13 +72,13 @@ export function sendToBelievedLeader(context: ClientStepContext, operation: Clie
 function sendToLeader(context: ClientStepContext, operation: ClientOperation, leader: ReplicaId): void {
   const reconnectAt = findReconnectTime(context);
   if (reconnectAt === undefined) sendNow(context, operation, leader);
-  else Object.assign(operation, { awaiting: false, retryAt: reconnectAt, againAt: NEVER });
+  else Object.assign(operation, { isAwaitingReply: false, retryAt: reconnectAt, overdueAt: NEVER });
 }
 
 function waitForLeader({ state, at }: ClientStepContext, operation: ClientOperation): void {
-  operation.awaiting = false;
+  operation.isAwaitingReply = false;
   operation.retryAt = NEVER;
-  operation.againAt = state.search?.repeatAt ?? at;
+  operation.overdueAt = state.search?.repeatAt ?? at;
 }
 
 /**
@@ -85,19 +88,19 @@ function waitForLeader({ state, at }: ClientStepContext, operation: ClientOperat
 function search(context: ClientStepContext, triedReplica: ReplicaId, refused: boolean): void {
   const { state, at } = context;
   const previousSearch = state.search;
-  if (previousSearch !== undefined && previousSearch.tried === triedReplica && at < previousSearch.repeatAt) {
+  if (previousSearch !== undefined && previousSearch.triedReplica === triedReplica && at < previousSearch.repeatAt) {
     previousSearch.refused ||= refused;
     return;
   }
   const wait = findProbeDelay(context) ?? ZERO;
-  const repeatAt = after(at, micros(PROBE_INTERVAL_FACTOR * wait));
+  const repeatAt = addTime(at, micros(PROBE_INTERVAL_FACTOR * wait));
   state.search = {
-    tried: triedReplica,
+    triedReplica,
     repeatAt,
-    quietUntil: ZERO,
+    noProbeUntil: ZERO,
     refused: refused || previousSearch?.refused === true,
   };
-  for (const to of knownVoters(state.known)) {
+  for (const to of knownVoters(state.backoffs)) {
     context.effects.push({ kind: "send", to, message: { kind: "leaderQuestion", tried: triedReplica } });
   }
 }
@@ -108,12 +111,12 @@ function search(context: ClientStepContext, triedReplica: ReplicaId, refused: bo
  * is a new leader.
  */
 export function postponeProbes(context: ClientStepContext, leader: ReplicaId): void {
-  const { search, open } = context.state;
+  const { search, openOperations } = context.state;
   const { leaderProbes, findLeaderAfter = ZERO, clientTimeout } = context.config.workload;
-  if (leaderProbes === undefined || search?.tried !== leader) return;
-  const isOverdue = ({ awaiting, target, sentAt }: ClientOperation): boolean =>
-    awaiting && target === leader && between(sentAt, context.at) > findLeaderAfter;
-  if (open.some(isOverdue)) search.quietUntil = after(context.at, clientTimeout);
+  if (leaderProbes === undefined || search?.triedReplica !== leader) return;
+  const isOverdue = ({ isAwaitingReply, target, sentAt }: ClientOperation): boolean =>
+    isAwaitingReply && target === leader && timeBetween(sentAt, context.at) > findLeaderAfter;
+  if (openOperations.some(isOverdue)) search.noProbeUntil = addTime(context.at, clientTimeout);
 }
 
 /** Probes because a request is overdue. The pause before the next probe grows with the age of the request. */
@@ -122,23 +125,27 @@ function probeSilentLeader(context: ClientStepContext, { target, sentAt }: Clien
   const previous = state.search;
   search(context, target, false);
   if (config.workload.leaderProbes === undefined || state.search === undefined || state.search === previous) return;
-  state.search.quietUntil = after(at, micros(PROBE_BACKOFF_FACTOR * between(sentAt, at)));
+  state.search.noProbeUntil = addTime(at, micros(PROBE_BACKOFF_FACTOR * timeBetween(sentAt, at)));
 }
 
 /** Handles an answer that is overdue, and a request that still waits for the name of a leader. */
 export function handleOverdueRequest(context: ClientStepContext, operation: ClientOperation): void {
   const { state } = context;
-  if (operation.awaiting && operation.target !== state.believedLeader) {
-    operation.againAt = NEVER;
+  if (operation.isAwaitingReply && operation.target !== state.believedLeader) {
+    operation.overdueAt = NEVER;
     return;
   }
-  if (operation.awaiting && state.search?.tried === operation.target && context.at < state.search.quietUntil) {
-    operation.againAt = state.search.quietUntil;
+  if (
+    operation.isAwaitingReply &&
+    state.search?.triedReplica === operation.target &&
+    context.at < state.search.noProbeUntil
+  ) {
+    operation.overdueAt = state.search.noProbeUntil;
     return;
   }
-  if (operation.awaiting) probeSilentLeader(context, operation);
-  else search(context, state.search?.tried ?? operation.target, true);
-  operation.againAt = state.search?.repeatAt ?? NEVER;
+  if (operation.isAwaitingReply) probeSilentLeader(context, operation);
+  else search(context, state.search?.triedReplica ?? operation.target, true);
+  operation.overdueAt = state.search?.repeatAt ?? NEVER;
 }
 
 /** The leader as far as the client knows; undefined after a refusal, until a probe is answered. */
@@ -156,13 +163,13 @@ export function followRedirect(
   const { state } = context;
   const leader = leaderHint ?? getKnownLeader(state);
   skipFailedAttempts(context);
-  const isTried = state.search?.refused === true && state.search.tried === leader;
+  const isTried = state.search?.refused === true && state.search.triedReplica === leader;
   if (leader !== undefined && leader !== responder && !isTried && operation.redirects % REDIRECT_LIMIT !== 0) {
     state.believedLeader = leader;
     sendToLeader(context, operation, leader);
     return;
   }
-  const triedReplica = state.search?.refused === true ? state.search.tried : responder;
+  const triedReplica = state.search?.refused === true ? state.search.triedReplica : responder;
   search(context, leaderHint ?? triedReplica, true);
   waitForLeader(context, operation);
 }
@@ -187,12 +194,12 @@ export function handleLeaderFound(context: ClientStepContext, leader: ReplicaId,
   state.believedLeader = leader;
   if (state.search === undefined) return;
   // The probed replica still leads. The other replicas hold the probe and will report its successor.
-  if (state.search.tried === leader) state.search.refused = false;
+  if (state.search.triedReplica === leader) state.search.refused = false;
   else state.search = undefined;
-  for (const operation of state.open) {
-    if (!needsLeaderDiscovery(context, operation.ask) || operation.retryAt !== NEVER) continue;
-    const isLate = operation.ask.kind === "read" && operation.target !== leader;
-    if (!operation.awaiting || isLate) sendToLeader(context, operation, leader);
+  for (const operation of state.openOperations) {
+    if (!needsLeaderDiscovery(context, operation.request) || operation.retryAt !== NEVER) continue;
+    const isLate = operation.request.kind === "read" && operation.target !== leader;
+    if (!operation.isAwaitingReply || isLate) sendToLeader(context, operation, leader);
   }
 }
 
@@ -200,8 +207,9 @@ export function handleLeaderFound(context: ClientStepContext, leader: ReplicaId,
  * Counts the operations that fall under the client's concurrency limit. Writes stuck at a previous leader are excluded.
  */
 export function countOpenOperations(context: ClientStepContext): number {
-  const { open, believedLeader } = context.state;
-  if (!usesLeaderProbes(context)) return open.length;
-  return open.filter(({ ask, awaiting, target }) => ask.kind === "read" || !awaiting || target === believedLeader)
-    .length;
+  const { openOperations, believedLeader } = context.state;
+  if (!usesLeaderProbes(context)) return openOperations.length;
+  return openOperations.filter(
+    ({ request, isAwaitingReply, target }) => request.kind === "read" || !isAwaitingReply || target === believedLeader,
+  ).length;
 }

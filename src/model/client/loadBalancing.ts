@@ -9,13 +9,13 @@ import type { ClientStepContext } from "./stepContext.ts";
 
 /** Like a driver with a local data centre, a rotating client with regional quorums stays in its region while it can. */
 export function pickNextReplica({ state, at, config }: ClientStepContext, previous: ReplicaId): ReplicaId {
-  const { known, home } = state;
+  const { backoffs, homeReplica } = state;
   const regionReplicas = rotatesAllRequests(config.cluster)
-    ? findQuorumRegion(config.cluster, home)?.replicas
+    ? findQuorumRegion(config.cluster, homeReplica)?.replicas
     : undefined;
-  let next = pickResponsiveReplica(known, nextReplica(known, previous), at);
-  for (let triesLeft = known.length; triesLeft > 0 && regionReplicas?.includes(next) === false; triesLeft -= 1)
-    next = pickResponsiveReplica(known, nextReplica(known, next), at);
+  let next = pickResponsiveReplica(backoffs, nextReplica(backoffs, previous), at);
+  for (let triesLeft = backoffs.length; triesLeft > 0 && regionReplicas?.includes(next) === false; triesLeft -= 1)
+    next = pickResponsiveReplica(backoffs, nextReplica(backoffs, next), at);
   return next;
 }
 
@@ -26,9 +26,9 @@ function rotate(context: ClientStepContext): ReplicaId {
 
 /** Each request has a random stream of its own, so a client's state needs none. */
 function pickAtRandom({ state, at, config }: ClientStepContext): ReplicaId {
-  const voters = knownVoters(state.known);
+  const voters = knownVoters(state.backoffs);
   const rng = rngStream(config.seed, Stream.routing, state.id, state.nextRequest);
-  return pickResponsiveReplica(state.known, voters[nextBelow(rng, voters.length)] ?? state.home, at);
+  return pickResponsiveReplica(state.backoffs, voters[nextBelow(rng, voters.length)] ?? state.homeReplica, at);
 }
 
 export function chooseFirstTarget(context: ClientStepContext, request: ClientRequest): ReplicaId {
@@ -36,7 +36,7 @@ export function chooseFirstTarget(context: ClientStepContext, request: ClientReq
   if (request.to !== undefined) return request.to;
   if (rotatesAllRequests(config.cluster)) return rotate(context);
   const needsLeader = request.kind === "write" || onlyLeaderAnswers(config.cluster.readPolicy);
-  if (needsLeader) return pickResponsiveReplica(state.known, state.believedLeader, at);
+  if (needsLeader) return pickResponsiveReplica(state.backoffs, state.believedLeader, at);
   const { loadBalancing } = config.workload;
   if (loadBalancing === "roundRobin") return rotate(context);
   return loadBalancing === "random" ? pickAtRandom(context) : readTarget(state, at);

@@ -2,7 +2,7 @@
  * Retries reads and searches that timed out, with exponential backoff and a budget. The budget follows gRPC's retry
  * throttling: a client has ten tokens, a timeout costs one, an answer earns a fraction, and retries stop at five.
  */
-import { after, micros, ZERO } from "../../base/units.ts";
+import { addTime, micros, ZERO } from "../../base/units.ts";
 import type { ClientOperation, ClientRequest } from "./state.ts";
 import type { ClientStepContext } from "./stepContext.ts";
 
@@ -28,11 +28,11 @@ export function scheduleRetry(
   state.spentMillitokens = Math.min(BUDGET_MILLITOKENS, state.spentMillitokens + MILLITOKENS_PER_TOKEN);
   const isThrottled = retryBudget !== undefined && state.spentMillitokens >= BUDGET_MILLITOKENS / 2;
   if (timeouts >= retries || isThrottled || state.pendingRetries.length >= MAX_PENDING_RETRIES) return false;
-  const dueAt = after(at, micros(retryBackoff * (1 << timeouts)));
+  const dueAt = addTime(at, micros(retryBackoff * (1 << timeouts)));
   const position = state.pendingRetries.findLastIndex((retry) => retry.at <= dueAt) + 1;
   state.pendingRetries.splice(position, 0, {
     at: dueAt,
-    ask: { kind: "read", question, timeouts: timeouts + 1, firstAttempt },
+    request: { kind: "read", question, timeouts: timeouts + 1, firstAttempt },
   });
   return true;
 }

@@ -1,7 +1,7 @@
 /** A client avoids replicas that timed out, with exponential backoff, as database drivers do. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
-import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
 import { rotatesAllRequests } from "../protocol/config/effectiveConfig.ts";
 
@@ -63,25 +63,25 @@ export function recordTimeout(
 ): void {
   const { silence, loadBalancing = "nearest" } = config.workload;
   if (loadBalancing !== "nearest" || rotatesAllRequests(config.cluster)) return;
-  const replica = present(backoffs[slotOf(id)], "a replica that was asked");
+  const replica = assertDefined(backoffs[slotOf(id)], "a replica that was asked");
   if (silence === "constant") {
-    replica.until = after(at, INITIAL_BACKOFF);
+    replica.until = addTime(at, INITIAL_BACKOFF);
     return;
   }
   // The replica has answered since `askedAt`, or this silence is already recorded.
   if (askedAt < replica.until) return;
-  replica.until = after(at, micros(INITIAL_BACKOFF * (1 << Math.min(replica.silences, MAX_BACKOFF_DOUBLINGS))));
+  replica.until = addTime(at, micros(INITIAL_BACKOFF * (1 << Math.min(replica.silences, MAX_BACKOFF_DOUBLINGS))));
   replica.silences += 1;
 }
 
 /** Records that the machine of the replica `id` refuses requests at time `at`, as its process has ended. */
 export function recordRefusal(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
-  present(backoffs[slotOf(id)], "a replica that was asked").until = after(at, BACKOFF_AFTER_REFUSAL);
+  assertDefined(backoffs[slotOf(id)], "a replica that was asked").until = addTime(at, BACKOFF_AFTER_REFUSAL);
 }
 
 /** Records an answer of the replica `id`. */
 export function recordAnswer(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
-  const replica = present(backoffs[slotOf(id)], "a replica that answered");
+  const replica = assertDefined(backoffs[slotOf(id)], "a replica that answered");
   replica.until = at;
   replica.silences = 0;
 }

@@ -21,12 +21,12 @@ interface WriteRouting {
   /** True if a write goes to the replica that acknowledged the last write; else it goes to the nearest replica. */
   readonly followsLeader: boolean;
   /** True if a write request says how long its client waits for the answer. */
-  readonly tellsDeadline: boolean;
+  readonly includesDeadline: boolean;
 }
 
 const WRITE_ROUTING: Readonly<Record<ClusterKind, WriteRouting>> = {
-  led: { followsLeader: true, tellsDeadline: false },
-  leaderless: { followsLeader: false, tellsDeadline: true },
+  led: { followsLeader: true, includesDeadline: false },
+  leaderless: { followsLeader: false, includesDeadline: true },
 };
 
 export interface ClientStepContext {
@@ -45,11 +45,13 @@ export function report(context: ClientStepContext, event: ClientEvent): void {
 }
 
 function buildRequest(context: ClientStepContext, operation: ClientOperation): Message {
-  const { requestId, ask } = operation;
+  const { requestId, request: ask } = operation;
   if (ask.kind === "write") {
     const request = { kind: "writeRequest", requestId, operation: ask.operation } as const;
-    const { tellsDeadline } = getWriteRouting(context);
-    return tellsDeadline ? withFields(request, { waits: { since: context.at, until: operation.deadline } }) : request;
+    const { includesDeadline } = getWriteRouting(context);
+    return includesDeadline
+      ? withFields(request, { waits: { since: context.at, until: operation.deadline } })
+      : request;
   }
   const policy = context.config.cluster.readPolicy;
   const atLeast = policy === "monotonic" ? context.state.newestRead : context.state.session;
@@ -57,10 +59,10 @@ function buildRequest(context: ClientStepContext, operation: ClientOperation): M
 }
 
 export function sendTo(context: ClientStepContext, operation: ClientOperation, target: ReplicaId): void {
-  ensureKnownReplica(context.state.known, target);
+  ensureKnownReplica(context.state.backoffs, target);
   operation.target = target;
   operation.sentAt = context.at;
-  operation.awaiting = true;
+  operation.isAwaitingReply = true;
   operation.mayBeWritten ||= mayDuplicateMessages(context.config);
   operation.retryAt = NEVER;
   context.effects.push({ kind: "send", to: target, message: buildRequest(context, operation) });
@@ -82,7 +84,7 @@ export function closeOperation(
   outcome: OperationFrame["outcome"],
 ): void {
   const { state } = context;
-  state.open = state.open.filter((otherOperation) => otherOperation !== operation);
+  state.openOperations = state.openOperations.filter((otherOperation) => otherOperation !== operation);
   state.unknown = state.unknown.filter((otherOperation) => otherOperation !== operation);
   rememberDeadline(state, operation, context.at);
   recordLatestOperation(context, operation, outcome);

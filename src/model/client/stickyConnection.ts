@@ -3,7 +3,7 @@
  * refuses it. After a closed connection it tries again at growing intervals, so it can miss a failover by seconds.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, type Micros, micros, millis } from "../../base/units.ts";
+import { addTime, type Micros, micros, millis, minTime } from "../../base/units.ts";
 import type { ClientStepContext } from "./stepContext.ts";
 
 /** The default `retryStrategy` of ioredis 6, with the mean of its random jitter. */
@@ -18,15 +18,15 @@ export function isSticky({ config }: ClientStepContext): boolean {
 /** Records that every attempt to reconnect up to now has failed. */
 export function skipFailedAttempts({ state: { reconnect }, at }: ClientStepContext): void {
   while (reconnect !== undefined && reconnect.at <= at) {
-    reconnect.at = after(reconnect.at, after(reconnect.delay, MEAN_JITTER));
-    reconnect.delay = earlier(micros(2 * reconnect.delay), MAX_RECONNECT_DELAY);
+    reconnect.at = addTime(reconnect.at, addTime(reconnect.delay, MEAN_JITTER));
+    reconnect.delay = minTime(micros(2 * reconnect.delay), MAX_RECONNECT_DELAY);
   }
 }
 
 /** Starts the attempts to reconnect, unless they are under way. */
 export function loseConnection(context: ClientStepContext, disconnectedReplica: ReplicaId): void {
   if (isSticky(context))
-    context.state.reconnect ??= { lost: disconnectedReplica, at: context.at, delay: FIRST_RECONNECT_DELAY };
+    context.state.reconnect ??= { lostReplica: disconnectedReplica, at: context.at, delay: FIRST_RECONNECT_DELAY };
 }
 
 /** The time of the next attempt to reconnect; undefined if the client can send now. */

@@ -13,11 +13,11 @@ interface RunDataset {
   /**
    * For a shard, the whole cluster's catalogue, because the shard itself may have no items to compare a vector with.
    */
-  readonly surroundings?: Pick<Workload, "catalogue"> | undefined;
+  readonly shared?: Pick<Workload, "catalogue"> | undefined;
 }
 
-function catalogueIn({ workload, surroundings }: RunDataset): readonly CatalogueItem[] {
-  return (surroundings ?? workload).catalogue;
+function catalogueIn({ workload, shared }: RunDataset): readonly CatalogueItem[] {
+  return (shared ?? workload).catalogue;
 }
 
 /** Largest difference between numbers that count as equal: scaling to unit length again may change the last bits. */

@@ -2,7 +2,7 @@
  * Generates the clients' writes, reads and searches, evenly spaced or as a Poisson process. The workload depends only
  * on the seed. Operations are assigned to clients round-robin, per kind or across all kinds.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { ln } from "../../base/deterministicMath.ts";
 import { type ClientId, clientId } from "../../base/ids.ts";
 import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../base/rng.ts";
@@ -29,7 +29,7 @@ interface Series {
   since: Micros;
   count: number;
   /** Number of operations of this series so far, at all rates. */
-  dealt: number;
+  totalCount: number;
   /** Time of the next operation. With even spacing it follows from `perSecond`, `since` and `count`. */
   dueAt: Micros;
   /** The random stream for the times between operations in a Poisson process; undefined with even spacing. */
@@ -60,15 +60,19 @@ export interface Workload {
   readonly draftOf: number[];
   /** The clients that use the shop's second embedding model. */
   secondModel: readonly ClientId[];
-  /** The clients that write every item again with the second model, and the positions of the items that are `left`. */
-  reembedding: { readonly clients: readonly ClientId[]; readonly left: number[]; written: number } | undefined;
+  /**
+   * The clients that write every item again with the second model, and the positions of the items that are `remaining`.
+   */
+  reembedding:
+    | { readonly clients: readonly ClientId[]; readonly remaining: number[]; writtenCount: number }
+    | undefined;
 }
 
 /** An operation with the time at which it begins and the client that asks for it. */
 interface ScheduledRequest {
   readonly at: Micros;
   readonly client: ClientId;
-  readonly ask: ClientRequest;
+  readonly request: ClientRequest;
 }
 
 /** Number of updates in a hundred writes; the rest are inserts and deletes in equal parts. */
@@ -89,7 +93,7 @@ export function createWorkload(seed: number, config: WorkloadConfig, contents: r
   const catalogue = contents.map(({ items }) => items).reduce((merged, items) => merged.concat(items));
   const series = (kind: Kind, perSecond: number): Series => {
     const gaps = config.arrivals === "poisson" ? rngStream(seed, Stream.workload, KINDS.indexOf(kind) + 1) : undefined;
-    const newSeries: Series = { kind, perSecond, since: ZERO, count: 0, dealt: 0, dueAt: NEVER, gaps };
+    const newSeries: Series = { kind, perSecond, since: ZERO, count: 0, totalCount: 0, dueAt: NEVER, gaps };
     restartSeries(newSeries, perSecond, ZERO);
     return newSeries;
   };
@@ -118,20 +122,20 @@ export function modelInUse({ secondModel }: Workload, clients: number): Embeddin
 }
 
 function listPresentItems({ pools }: Workload): readonly number[] {
-  return pools.length === 1 ? present(pools[0], "a pool").present : pools.flatMap((pool) => pool.present);
+  return pools.length === 1 ? assertDefined(pools[0], "a pool").present : pools.flatMap((pool) => pool.present);
 }
 
 /** Moves `clients` to the second embedding model at `at`. They write all items again, `perSecond` items a second. */
 export function reembed(workload: Workload, clients: readonly ClientId[], perSecond: number, at: Micros): void {
   const { series } = workload;
   workload.secondModel = [...workload.secondModel, ...clients].sort((a, b) => a - b);
-  workload.reembedding = { clients, left: listPresentItems(workload).toSorted((a, b) => b - a), written: 0 };
+  workload.reembedding = { clients, remaining: listPresentItems(workload).toSorted((a, b) => b - a), writtenCount: 0 };
   const reembedSeries: Series = {
     kind: "reembed",
     perSecond,
     since: at,
     count: -1,
-    dealt: 0,
+    totalCount: 0,
     dueAt: at,
     gaps: undefined,
   };
@@ -169,7 +173,7 @@ function advance(series: Series): void {
 
 /** The series with the next operation. If several are due at one instant, the first series is next. */
 function nextSeries(workload: Workload): Series {
-  let soonest = present(workload.series[0], "a series");
+  let soonest = assertDefined(workload.series[0], "a series");
   for (const series of workload.series) if (series.dueAt < soonest.dueAt) soonest = series;
   return soonest;
 }
@@ -193,9 +197,9 @@ export function nextReadAt({ series }: Workload): Micros {
  * The round-robin counter that selects the next client: the number of earlier operations of this kind, or of all kinds.
  * With several pools, the clients take turns within each pool, so that every client writes to all of them.
  */
-function rotationIndex({ series, pools }: Workload, { kind, dealt }: Series, { dealing }: WorkloadConfig): number {
-  if (kind === "write" && pools.length > 1) return Math.floor(dealt / pools.length) + (dealt % pools.length);
-  return dealing === "each" ? dealt : series.reduce((sum, otherSeries) => sum + otherSeries.dealt, 0);
+function rotationIndex({ series, pools }: Workload, { kind, totalCount }: Series, { dealing }: WorkloadConfig): number {
+  if (kind === "write" && pools.length > 1) return Math.floor(totalCount / pools.length) + (totalCount % pools.length);
+  return dealing === "each" ? totalCount : series.reduce((sum, otherSeries) => sum + otherSeries.totalCount, 0);
 }
 
 /** Removes the next operation from the workload and returns it. */
@@ -206,8 +210,8 @@ export function takeNextOperation(workload: Workload, config: WorkloadConfig): S
   if (series.kind === "reembed") return { at, ...nextReembedWrite(workload, series) };
   const client = clientId((rotationIndex(workload, series, config) % config.clients) + 1);
   const request = generateRequest(workload, series, config.k);
-  series.dealt += 1;
-  return { at, client, ask: modelUsedBy(workload, client) === 1 ? request : withSecondModel(request) };
+  series.totalCount += 1;
+  return { at, client, request: modelUsedBy(workload, client) === 1 ? request : withSecondModel(request) };
 }
 
 function withSecondModel(request: ClientRequest): ClientRequest {
@@ -223,42 +227,42 @@ function withSecondModel(request: ClientRequest): ClientRequest {
 }
 
 /** The next write of an existing item with the second embedding model. The series ends with the last item. */
-function nextReembedWrite(workload: Workload, series: Series): Pick<ScheduledRequest, "client" | "ask"> {
-  const { clients, left, written } = present(workload.reembedding, "items to embed again");
-  const next = present(left.pop(), "an item to embed again");
+function nextReembedWrite(workload: Workload, series: Series): Pick<ScheduledRequest, "client" | "request"> {
+  const { clients, remaining, writtenCount } = assertDefined(workload.reembedding, "items to embed again");
+  const next = assertDefined(remaining.pop(), "an item to embed again");
   const presentItems = listPresentItems(workload);
   // An item that was deleted meanwhile stays deleted: another one is written again instead.
   const position = presentItems.includes(next)
     ? next
-    : present(presentItems[next % presentItems.length], "an item that is there");
-  const client = present(clients[written % clients.length], "a client that embeds again");
-  if (left.length === 0) series.dueAt = NEVER;
-  workload.reembedding = { clients, left, written: written + 1 };
-  return { client, ask: withSecondModel(createPut(workload, position)) };
+    : assertDefined(presentItems[next % presentItems.length], "an item that is there");
+  const client = assertDefined(clients[writtenCount % clients.length], "a client that embeds again");
+  if (remaining.length === 0) series.dueAt = NEVER;
+  workload.reembedding = { clients, remaining, writtenCount: writtenCount + 1 };
+  return { client, request: withSecondModel(createPut(workload, position)) };
 }
 
 /** Removes a random element from `positions` and returns it. The last element takes its place. */
 function takeRandom(workload: Workload, positions: number[]): number {
   const slot = nextBelow(workload.rng, positions.length);
-  const position = present(positions[slot], "a position to take");
-  const last = present(positions.pop(), "a last position");
+  const position = assertDefined(positions[slot], "a position to take");
+  const last = assertDefined(positions.pop(), "a last position");
   if (slot < positions.length) positions[slot] = last;
   return position;
 }
 
 function itemAt(workload: Workload, position: number): CatalogueItem {
-  return present(workload.catalogue[position], "an item of the catalogue");
+  return assertDefined(workload.catalogue[position], "an item of the catalogue");
 }
 
 function createPut(workload: Workload, position: number): ClientRequest {
   const item = itemAt(workload, position);
-  const draft = present(item.drafts[(workload.draftOf[position] ?? 0) % item.drafts.length], "a draft");
+  const draft = assertDefined(item.drafts[(workload.draftOf[position] ?? 0) % item.drafts.length], "a draft");
   return { kind: "write", operation: { kind: "put", id: item.id, ...draft } };
 }
 
 function generateWrite(workload: Workload, writeNumber: number): ClientRequest {
   const { rng, pools, draftOf } = workload;
-  const { present: presentItems, absent } = present(pools[writeNumber % pools.length], "a pool");
+  const { present: presentItems, absent } = assertDefined(pools[writeNumber % pools.length], "a pool");
   const choice = nextBelow(rng, 100);
   const isInsert = choice >= UPDATE_PERCENT && choice % 2 === 0;
   if ((isInsert && absent.length > 0) || presentItems.length === 0) {
@@ -271,16 +275,16 @@ function generateWrite(workload: Workload, writeNumber: number): ClientRequest {
     absent.push(position);
     return { kind: "write", operation: { kind: "delete", id: itemAt(workload, position).id } };
   }
-  const position = present(presentItems[nextBelow(rng, presentItems.length)], "an item to update");
+  const position = assertDefined(presentItems[nextBelow(rng, presentItems.length)], "an item to update");
   draftOf[position] = (draftOf[position] ?? 0) + 1;
   return createPut(workload, position);
 }
 
-function generateRequest(workload: Workload, { kind, dealt }: Series, k: number): ClientRequest {
-  if (kind === "write") return generateWrite(workload, dealt);
+function generateRequest(workload: Workload, { kind, totalCount }: Series, k: number): ClientRequest {
+  if (kind === "write") return generateWrite(workload, totalCount);
   const position = nextBelow(workload.rng, workload.catalogue.length);
   const item = itemAt(workload, position);
   if (kind === "read") return { kind: "read", question: { kind: "get", id: item.id } };
-  const draft = present(item.drafts[0], "a draft");
+  const draft = assertDefined(item.drafts[0], "a draft");
   return { kind: "read", question: { kind: "search", query: draft.embedding, k } };
 }

@@ -5,16 +5,16 @@
 import type { CatalogueItem } from "../client/workload.ts";
 import { compareVersions, type Version, type WriteOperation } from "../protocol/item.ts";
 
-/** The newest acknowledged write of an item; `isThere` is false if that write deleted the item. */
+/** The newest acknowledged write of an item; `exists` is false if that write deleted the item. */
 interface AcknowledgedItem {
   readonly version: Version;
-  readonly isThere: boolean;
+  readonly exists: boolean;
 }
 
 export interface AcknowledgedItems {
   /** Number of items that exist from the beginning of the run: the first items of the catalogue. */
   readonly initialCount: number;
-  readonly written: Map<string, AcknowledgedItem>;
+  readonly itemsById: Map<string, AcknowledgedItem>;
   /** The last acknowledged write of any item; undefined before the first. */
   last?: Version;
 }
@@ -33,15 +33,15 @@ function positionOf(catalogue: readonly CatalogueItem[], id: string): number | u
 
 /** Records that a client has heard that its write is acknowledged. */
 export function recordAcknowledged(items: AcknowledgedItems, { id, kind }: WriteOperation, version: Version): void {
-  const { written } = items;
+  const { itemsById } = items;
   items.last = version;
-  const previous = written.get(id);
+  const previous = itemsById.get(id);
   if (previous !== undefined && compareVersions(previous.version, version) > 0) return;
-  written.set(id, { version, isThere: kind === "put" });
+  itemsById.set(id, { version, exists: kind === "put" });
 }
 
 /** True if an item with this id exists, according to its newest acknowledged write. */
 export function hasItem(items: AcknowledgedItems, catalogue: readonly CatalogueItem[], id: string): boolean {
-  const newest = items.written.get(id);
-  return newest?.isThere ?? (positionOf(catalogue, id) ?? items.initialCount) < items.initialCount;
+  const newest = items.itemsById.get(id);
+  return newest?.exists ?? (positionOf(catalogue, id) ?? items.initialCount) < items.initialCount;
 }

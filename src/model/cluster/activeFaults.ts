@@ -13,7 +13,7 @@ import type { ActiveFault } from "./world.ts";
 /** The part of a run, or of a sharded cluster, that has faults. */
 interface FaultState {
   readonly network: Network;
-  lasting: readonly ActiveFault[];
+  activeFaults: readonly ActiveFault[];
 }
 
 type Fault = ActiveFault["fault"];
@@ -40,34 +40,37 @@ function isSameFault({ fault: activeFault }: ActiveFault, fault: Fault): boolean
 }
 
 /** Records a command that was executed. Without a number it replaces all faults of its kind on its target. */
-export function recordFault(state: Pick<FaultState, "lasting">, fault: Command, number: number | undefined): void {
+export function recordFault(state: Pick<FaultState, "activeFaults">, fault: Command, number: number | undefined): void {
   if (!hasTarget(fault)) return;
-  const otherFaults = state.lasting.filter(
+  const otherFaults = state.activeFaults.filter(
     (active) => !isEndedBy(active, fault) && !(number === undefined && isSameFault(active, fault)),
   );
   // The network tracks its own disconnections.
   const isTracked = FAULTS[fault.kind].repair !== undefined && !hasEffect(fault, "disconnect");
-  state.lasting = isTracked ? [...otherFaults, { fault, number }] : otherFaults;
+  state.activeFaults = isTracked ? [...otherFaults, { fault, number }] : otherFaults;
 }
 
 /** Records a fault that extends an existing fault, such as a crash of a replica that is already down. */
 export function recordRedundantFault(
-  state: Pick<FaultState, "lasting">,
+  state: Pick<FaultState, "activeFaults">,
   fault: Command,
   number: number | undefined,
 ): void {
   if (!hasTarget(fault)) return;
-  const isActive = state.lasting.some((active) => isSameFault(active, fault));
-  if (isActive && number !== undefined) state.lasting = [...state.lasting, { fault, number }];
+  const isActive = state.activeFaults.some((active) => isSameFault(active, fault));
+  if (isActive && number !== undefined) state.activeFaults = [...state.activeFaults, { fault, number }];
 }
 
 /** Records a crash in place of a rolling restart's planned stop, so that the replica starts when the crash ends. */
 export function replacePlannedStop(
-  state: Pick<FaultState, "lasting">,
+  state: Pick<FaultState, "activeFaults">,
   crash: ReplicaCommand,
   number: number | undefined,
 ): void {
-  state.lasting = [...state.lasting.filter((active) => !isSameFault(active, crash)), { fault: crash, number }];
+  state.activeFaults = [
+    ...state.activeFaults.filter((active) => !isSameFault(active, crash)),
+    { fault: crash, number },
+  ];
 }
 
 const ALREADY_ENDED: ResolvedCommand = {
@@ -92,13 +95,13 @@ export function resolveFaultEnd(
   if (requested.kind === "heal" || requested.kind === "restore") {
     return hasDisconnection(state.network, number) ? { command: requested } : ALREADY_ENDED;
   }
-  const index = state.lasting.findIndex((active) => active.number === number);
-  const endedFault = state.lasting[index];
+  const index = state.activeFaults.findIndex((active) => active.number === number);
+  const endedFault = state.activeFaults[index];
   if (endedFault === undefined || !(requested.kind === "aimed" || hasTarget(requested))) return ALREADY_ENDED;
-  state.lasting = state.lasting.toSpliced(index, 1);
+  state.activeFaults = state.activeFaults.toSpliced(index, 1);
   const { kind } = endedFault.fault;
-  const remainingIndex = state.lasting.findLastIndex((active) => isSameFault(active, endedFault.fault));
-  const remainingFault = state.lasting[remainingIndex];
+  const remainingIndex = state.activeFaults.findLastIndex((active) => isSameFault(active, endedFault.fault));
+  const remainingFault = state.activeFaults[remainingIndex];
   if (remainingFault === undefined) return aimAtTarget(requested, endedFault.fault);
   const hasValues = FAULTS[kind].repair?.kind === kind;
   if (hasValues && remainingIndex < index) return { command: remainingFault.fault };

@@ -1,5 +1,5 @@
 /** Takes backups of a cluster with a leader, and works out which data a restore would bring back. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
 import type { RestoreCommand } from "../protocol/backups/backups.ts";
 import { compareVersions } from "../protocol/item.ts";
@@ -33,7 +33,7 @@ function validateMembers({ group, members, config }: World): Problem {
     members.length !== config.cluster.replicaCount ||
     members.some(({ disk }) => disk.entries.some(({ operation }) => operation.kind === "members"));
   if (hasChanged) return problem("members", "Backups and restores are not simulated after a membership change.");
-  return group.orders.length > 0
+  return group.requests.length > 0
     ? problem("members", "Wait until the membership change or rolling restart has ended.")
     : undefined;
 }
@@ -52,14 +52,14 @@ export function validateBackup(state: World): Problem {
 }
 
 export function takeBackup(state: World, keepCount: number): void {
-  const snapshot = foldLog(committedLogOf(present(liveLeader(state), "a leader to back up")));
-  state.backups ??= { kept: [], taken: 0, restores: 0 };
-  state.backups.kept = [...state.backups.kept, { at: state.now, snapshot }].slice(-keepCount);
-  state.backups.taken += 1;
+  const snapshot = foldLog(committedLogOf(assertDefined(liveLeader(state), "a leader to back up")));
+  state.backups ??= { retained: [], takenCount: 0, restores: 0 };
+  state.backups.retained = [...state.backups.retained, { at: state.now, snapshot }].slice(-keepCount);
+  state.backups.takenCount += 1;
 }
 
 export function findBackup({ backups }: World, to: Micros = NEVER): Backup | undefined {
-  return backups?.kept.findLast(({ at }) => at <= to);
+  return backups?.retained.findLast(({ at }) => at <= to);
 }
 
 /** The most advanced committed log on any disk, whether its replica is running or not. */
@@ -89,12 +89,12 @@ export function validateRestore(state: World, { to, replayLog, only }: RestoreCo
 
 /** What a valid restore reads. */
 export function findRestoreSource(state: World, { to = NEVER, replayLog }: RestoreCommand): RestoreSource {
-  const backup = present(findBackup(state, to), "a backup to restore");
-  if (!replayLog) return { backup, replayed: undefined };
-  const entries = present(listEntriesAfter(backup, findCommittedLog(state)), "a log to replay");
-  return { backup, replayed: entries.filter(({ appendedAt }) => appendedAt <= to) };
+  const backup = assertDefined(findBackup(state, to), "a backup to restore");
+  if (!replayLog) return { backup, replayedEntries: undefined };
+  const entries = assertDefined(listEntriesAfter(backup, findCommittedLog(state)), "a log to replay");
+  return { backup, replayedEntries: entries.filter(({ appendedAt }) => appendedAt <= to) };
 }
 
-export function buildRestoredData({ backup: { snapshot }, replayed }: RestoreSource): Snapshot {
-  return replayed === undefined ? snapshot : foldLog({ snapshot, entries: replayed });
+export function buildRestoredData({ backup: { snapshot }, replayedEntries }: RestoreSource): Snapshot {
+  return replayedEntries === undefined ? snapshot : foldLog({ snapshot, entries: replayedEntries });
 }

@@ -57,7 +57,7 @@ export function deleteCategory(
     enqueueClientInput(
       state,
       client,
-      { kind: "ask", ask: { kind: "write", operation: { kind: "delete", id }, isBulk: true } },
+      { kind: "ask", request: { kind: "write", operation: { kind: "delete", id }, isBulk: true } },
       state.now,
     );
 }

@@ -18,23 +18,23 @@ interface ClusterTypeHooks {
   /**
    * The replica that a command for "the leader" targets now. `previousLeader` is its target when the user issued it.
    */
-  readonly hitAsLeader: (world: World, previousLeader: ReplicaId | undefined) => ReplicaId | undefined;
+  readonly resolveLeaderTarget: (world: World, previousLeader: ReplicaId | undefined) => ReplicaId | undefined;
 }
 
 const HOOKS_BY_CLUSTER_TYPE: Readonly<Record<ClusterKind, ClusterTypeHooks>> = {
   led: {
     firstDisk: createDisk,
     firstLeader: ({ initialLeader }) => initialLeader,
-    hitAsLeader: (world) => liveLeader(world)?.id,
+    resolveLeaderTarget: (world) => liveLeader(world)?.id,
   },
   leaderless: {
     firstDisk: (snapshot, cluster) => ({
       ...createDisk(snapshot),
-      peerDisk: createLeaderlessDisk(leaderlessConfigOf(cluster).conflictRule),
+      leaderlessDisk: createLeaderlessDisk(leaderlessConfigOf(cluster).conflictRule),
     }),
     firstLeader: () => undefined,
     // If the command does not say which replica it hit, it hits the replica that took the last acknowledged write.
-    hitAsLeader: ({ items }, previousLeader) => previousLeader ?? items.last?.stamp?.coordinator,
+    resolveLeaderTarget: ({ items }, previousLeader) => previousLeader ?? items.last?.stamp?.coordinator,
   },
 };
 

@@ -2,7 +2,7 @@
  * Resolves a command's symbolic target: the current leader, a random replica, or the next message to arrive. The result
  * depends only on the run's state, so a replay finds the same target.
  */
-import { assert, present } from "../../base/assert.ts";
+import { assert, assertDefined } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { nextBelow } from "../../base/rng.ts";
 import {
@@ -45,7 +45,7 @@ export class LabelAllocator {
   }
 
   /** The next free label; undefined if all labels are taken. */
-  take(): number | undefined {
+  allocate(): number | undefined {
     do this.#last += 1;
     while (this.#usedNumbers.has(this.#last));
     return this.#last <= LAST_LABEL ? this.#last : undefined;
@@ -53,12 +53,12 @@ export class LabelAllocator {
 }
 
 /** The label of the last command that targeted "the leader" and resolved to `replicaId` in this run. */
-function findLeaderLabel({ commands, aims }: World, replicaId: ReplicaId): number | undefined {
+function findLeaderLabel({ commands, selectors }: World, replicaId: ReplicaId): number | undefined {
   for (let position = commands.length - 1; position >= 0; position -= 1) {
     const command = commands[position]?.command;
     if (command?.kind !== "aimed" || command.aim !== "leader" || command.was === undefined) continue;
     // The field `was` is not enough here, since these inputs may come from another run.
-    if (aims.found.get(command.label) === replicaId) return command.label;
+    if (selectors.targetByLabel.get(command.label) === replicaId) return command.label;
   }
   return undefined;
 }
@@ -78,7 +78,7 @@ export function toRecordedCommand(
   const selector = selectReplica(state, "leader", 0) === replicaId ? "leader" : "same";
   const label =
     selector === "leader"
-      ? new LabelAllocator([...state.commands, ...upcomingCommands]).take()
+      ? new LabelAllocator([...state.commands, ...upcomingCommands]).allocate()
       : findLeaderLabel(state, replicaId);
   if (label === undefined) return command;
   assert(
@@ -90,13 +90,13 @@ export function toRecordedCommand(
 
 function findReplica(state: World, command: ReplicaSelectorCommand): ResolvedCommand {
   const { aim, label, verb, was } = command;
-  const { hitAsLeader } = getClusterTypeHooks(state.config.cluster);
-  const id = aim === "leader" ? hitAsLeader(state, was) : selectReplica(state, aim, label, verb);
+  const { resolveLeaderTarget } = getClusterTypeHooks(state.config.cluster);
+  const id = aim === "leader" ? resolveLeaderTarget(state, was) : selectReplica(state, aim, label, verb);
   if (id === undefined) {
-    state.aims.found.delete(label);
+    state.selectors.targetByLabel.delete(label);
     return { problem: { field: "replicaId", message: NO_TARGET_MESSAGES[aim] } };
   }
-  state.aims.found.set(label, id);
+  state.selectors.targetByLabel.set(label, id);
   return { command: { ...verb, replicaId: id } };
 }
 
@@ -121,10 +121,10 @@ function selectReplica(
         ({ id }) => validateCommand(state, { ...action, replicaId: id }) === undefined,
       );
       if (validTargets.length === 0) return undefined;
-      return present(validTargets[nextBelow(state.aims.rng, validTargets.length)], "a replica to draw").id;
+      return assertDefined(validTargets[nextBelow(state.selectors.rng, validTargets.length)], "a replica to draw").id;
     }
     case "same":
-      return state.aims.found.get(label);
+      return state.selectors.targetByLabel.get(label);
   }
 }
 

@@ -26,10 +26,10 @@ function readMajority(members: readonly Member[], majority: ControllerFacts["maj
   const rejectingMembers = members.filter(
     ({ alive, conditions }) => alive && !conditions.paused && conditions.refusesWrites,
   );
-  const voterReplicas = majority.among.filter((id) => !rejectingMembers.some((member) => member.id === id));
+  const voterReplicas = majority.electorate.filter((id) => !rejectingMembers.some((member) => member.id === id));
   return {
-    among: voterReplicas,
-    needed: Math.max(0, majority.needed - (majority.among.length - voterReplicas.length)),
+    electorate: voterReplicas,
+    needed: Math.max(0, majority.needed - (majority.electorate.length - voterReplicas.length)),
   };
 }
 
@@ -65,5 +65,5 @@ export function isDisconnectNoticed({ controller, config, members }: ClusterView
   const options = config.cluster.controller;
   if (controller === undefined || options?.detectsDisconnect !== true || holdsLease(controller, options, id))
     return false;
-  return members.some((member) => member.id === id && !member.alive && member.refuses);
+  return members.some((member) => member.id === id && !member.alive && member.refusesConnections);
 }

@@ -13,7 +13,7 @@ import {
   type ReplicaId,
   replicaIds,
 } from "../../base/ids.ts";
-import { after, earlier, later, type Micros, NEVER } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, minTime, NEVER } from "../../base/units.ts";
 import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
 import { memberCount, type RunConfig } from "../protocol/config/config.ts";
@@ -29,7 +29,7 @@ import {
   type GroupConfig,
   groupConfigOf,
   listControllerMembers,
-  listPlaces,
+  listFailureDomains,
 } from "../protocol/controller/controllerMembers.ts";
 import type { CommandSource } from "../protocol/events/events.ts";
 import { FAULTS, isControllerCommand } from "../protocol/faults/faultTable.ts";
@@ -45,7 +45,7 @@ interface Vacancy {
   /** `NEVER` while no member reaches a majority. */
   endsAt: Micros;
   /** With `electsOnStart`: the members that have been down during the vacancy, and so follow no leader. */
-  stopped?: readonly Address[];
+  stoppedMembers?: readonly Address[];
 }
 
 export interface ControllerGroup {
@@ -58,7 +58,7 @@ export interface ControllerGroup {
   vacancy: Vacancy | undefined;
   /** The faults of members on their own machines. The entry for `CONTROLLER` applies to all members. */
   readonly faults: Map<Address, ControllerStatus>;
-  wiped: readonly Address[];
+  wipedMembers: readonly Address[];
   /** With `excludeAfter`: the unreachable machines, and the time from which each is excluded. */
   exclusions: ReadonlyMap<ReplicaId, Micros>;
   /** When the group must be reviewed, even if no command comes. */
@@ -100,7 +100,7 @@ export function createControllerGroup(config: RunConfig): ControllerGroup | unde
       leader: first.address,
       vacancy: undefined,
       faults: new Map(),
-      wiped: [],
+      wipedMembers: [],
       exclusions: new Map(),
       nextAt: NEVER,
     }
@@ -110,7 +110,7 @@ export function createControllerGroup(config: RunConfig): ControllerGroup | unde
 /** The machines whose links `address` uses: its zone's machines if it is a member in a zone, and otherwise itself. */
 export function listNeighbours({ config }: Machines, address: Address): readonly Address[] {
   const { zone } = listControllerMembers(config).find((member) => member.address === address) ?? {};
-  const { machines = [] } = listPlaces(config).find(({ name }) => name === zone) ?? {};
+  const { machines = [] } = listFailureDomains(config).find(({ name }) => name === zone) ?? {};
   return machines.length > 0 ? machines : [address];
 }
 
@@ -119,17 +119,17 @@ export function listNeighbours({ config }: Machines, address: Address): readonly
  * "controller", unless the partition names that member.
  */
 export function reachesMember(machines: Machines, from: Address, to: Address): boolean {
-  const { divisions, linkCuts } = machines.network;
-  const isSplit = divisions.some(({ groups }) => {
+  const { partitions, linkFaults } = machines.network;
+  const isSplit = partitions.some(({ groups }) => {
     const sideOf = (address: Address): number =>
       groupOf(groups, isReplica(address) || groupOf(groups, address) >= 0 ? address : CONTROLLER);
     return sideOf(from) !== sideOf(to);
   });
-  if (isSplit || linkCuts.length === 0) return !isSplit;
+  if (isSplit || linkFaults.length === 0) return !isSplit;
   const links = listNeighbours(machines, from).flatMap((address) =>
     listNeighbours(machines, to).map((otherAddress) => linkKey(address, otherAddress)),
   );
-  return links.some((link) => !linkCuts.some(({ key }) => key === link));
+  return links.some((link) => !linkFaults.some(({ key }) => key === link));
 }
 
 function readOwnStatus({ faults }: ControllerGroup, machines: Machines, address: Address): ControllerStatus {
@@ -140,7 +140,7 @@ function readStatus(group: ControllerGroup, machines: Machines, address: Address
   const ownStatuses = [group.faults.get(CONTROLLER), readOwnStatus(group, machines, address)];
   if (ownStatuses.includes("down")) return "down";
   if (ownStatuses.includes("paused")) return "paused";
-  return group.wiped.includes(address) ? "wiped" : "up";
+  return group.wipedMembers.includes(address) ? "wiped" : "up";
 }
 
 export function areConnected(machines: Machines, address: Address, otherAddress: Address): boolean {
@@ -165,7 +165,7 @@ function listCandidates(group: ControllerGroup, machines: Machines): readonly Ad
 }
 
 function openVacancy(group: ControllerGroup, now: Micros): Vacancy {
-  group.vacancy ??= { since: now, noticedAt: after(now, group.config.leaderTimeout), canResume: true, endsAt: NEVER };
+  group.vacancy ??= { since: now, noticedAt: addTime(now, group.config.leaderTimeout), canResume: true, endsAt: NEVER };
   return group.vacancy;
 }
 
@@ -173,7 +173,7 @@ function endProcess(group: ControllerGroup, now: Micros, isKilled: boolean): voi
   const vacancy = openVacancy(group, now);
   vacancy.canResume = false;
   const isOnlyVoter = group.config.runs === "metadata" && group.members.length === 1;
-  if (isOnlyVoter || (isKilled && group.config.detectsDisconnect)) vacancy.noticedAt = earlier(vacancy.noticedAt, now);
+  if (isOnlyVoter || (isKilled && group.config.detectsDisconnect)) vacancy.noticedAt = minTime(vacancy.noticedAt, now);
 }
 
 /** The metadata's leader hands over before it stops, so that no election is needed. */
@@ -205,15 +205,15 @@ export function recordMemberFault(
       if (command.replicaId === group.leader) endProcess(group, now, false);
       // A voter of the metadata returns under its old name, and votes at once.
       if (group.config.runs === "controller" && group.members.some(({ address }) => address === command.replicaId))
-        group.wiped = [...group.wiped, command.replicaId];
+        group.wipedMembers = [...group.wipedMembers, command.replicaId];
       break;
     case "restartController":
       // Restarting the whole controller stands for the operator who rebuilds a group that has lost its majority's disks.
-      if (target === CONTROLLER) group.wiped = [];
+      if (target === CONTROLLER) group.wipedMembers = [];
       break;
     case "restoreBackup":
       // A cluster that is restored as a whole gets a new controller too.
-      if (command.only === undefined) group.wiped = [];
+      if (command.only === undefined) group.wipedMembers = [];
       break;
     default:
   }
@@ -253,7 +253,7 @@ function followMachines(
 function readmitWiped(group: ControllerGroup, machines: Machines): void {
   const hasReturned = (address: Address): boolean =>
     readStatus(group, machines, address) === "wiped" && areConnected(machines, group.leader, address);
-  group.wiped = group.wiped.filter((address) => !hasReturned(address));
+  group.wipedMembers = group.wipedMembers.filter((address) => !hasReturned(address));
 }
 
 /** A majority of members that have restarted needs no vote from one that still waits for the old leader. */
@@ -261,8 +261,8 @@ function noticeRestarts(group: ControllerGroup, machines: Machines, candidates: 
   const vacancy = openVacancy(group, machines.now);
   const stoppedMembers = group.members
     .map(({ address }) => address)
-    .filter((address) => vacancy.stopped?.includes(address) || readStatus(group, machines, address) === "down");
-  vacancy.stopped = stoppedMembers;
+    .filter((address) => vacancy.stoppedMembers?.includes(address) || readStatus(group, machines, address) === "down");
+  vacancy.stoppedMembers = stoppedMembers;
   const canResume = vacancy.canResume && candidates.includes(group.leader);
   const restartedMembers = candidates.filter((address) => stoppedMembers.includes(address));
   if (
@@ -280,7 +280,7 @@ function advanceVacancy(group: ControllerGroup, now: Micros, candidates: readonl
   const [successor] = candidates;
   const canResume = vacancy.canResume && now < vacancy.noticedAt && candidates.includes(group.leader);
   if (successor !== undefined && vacancy.endsAt === NEVER)
-    vacancy.endsAt = after(later(now, vacancy.noticedAt), group.config.electionTime);
+    vacancy.endsAt = addTime(maxTime(now, vacancy.noticedAt), group.config.electionTime);
   if (successor === undefined) vacancy.endsAt = NEVER;
   if (successor === undefined || !(canResume || vacancy.endsAt <= now)) return undefined;
   if (!canResume) group.leader = successor;
@@ -298,7 +298,7 @@ function trackExclusions(group: ControllerGroup, machines: Machines, leader: Add
   group.exclusions = new Map(
     group.machines
       .filter(isUnreachable)
-      .map((id) => [id, group.exclusions.get(id) ?? after(machines.now, excludeAfter)]),
+      .map((id) => [id, group.exclusions.get(id) ?? addTime(machines.now, excludeAfter)]),
   );
 }
 
@@ -313,7 +313,7 @@ export function findLocalMajority(
   const externalVoters = votingMembers.filter(
     ({ address, status }) => status === "up" && !voterReplicas.some((id) => machineOf(id) === address),
   );
-  return { among: voterReplicas, needed: Math.max(0, view.needed - externalVoters.length) };
+  return { electorate: voterReplicas, needed: Math.max(0, view.majoritySize - externalVoters.length) };
 }
 
 /** Brings the group up to date with its machines. `previousView` is the view from the last review. */
@@ -333,15 +333,15 @@ export function reviewGroup(
   trackExclusions(group, machines, vacancy === undefined ? leader : successor);
   const excluded = [...group.exclusions].flatMap(([id, at]) => (at <= machines.now ? [id] : []));
   const deadlines = [...group.exclusions.values()].filter((at) => at > machines.now);
-  group.nextAt = [vacancy?.endsAt ?? NEVER, ...deadlines].reduce(earlier, machines.changesAt);
+  group.nextAt = [vacancy?.endsAt ?? NEVER, ...deadlines].reduce(minTime, machines.changesAt);
   const view: ControllerGroupView = {
     members: members.map((member) => ({
       ...member,
       status: readStatus(group, machines, member.address),
       ownStatus: readOwnStatus(group, machines, member.address),
-      reaches: machines.ids.filter((id) => areConnected(machines, member.address, id)),
+      reachableMachines: machines.ids.filter((id) => areConnected(machines, member.address, id)),
     })),
-    needed: countNeededMembers(group.config, members.length),
+    majoritySize: countNeededMembers(group.config, members.length),
     leader: vacancy === undefined ? leader : undefined,
     ...(group.config.runs === "metadata" && vacancy?.canResume === false && { lossNoticedAt: vacancy.noticedAt }),
     ...(machines.ids.length > (group.config.voters ?? Infinity) && {

@@ -1,5 +1,5 @@
 /** Runs the controller in the simulation's own thread, like a client, and applies its faults. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { CONTROLLER, isReplica, nameOf } from "../../base/ids.ts";
 import type { ControllerStatus } from "../protocol/controller/controller.ts";
@@ -36,7 +36,7 @@ function processMessage(
 }
 
 export function deliverToController(state: ClusterState, flight: InFlightMessage): void {
-  const controller = present(state.controller, "a controller");
+  const controller = assertDefined(state.controller, "a controller");
   state.now = flight.deliverAt;
   const isVacant = controller.placement !== undefined && controller.placement.group.leader === undefined;
   if (controller.status === "down" || isVacant) {
@@ -58,7 +58,7 @@ function validateTransition(name: string, status: ControllerStatus, kind: Contro
 }
 
 export function validateControllerCommand({ controller }: World, { kind, member }: ControllerCommand): Problem {
-  const { status, placement } = present(controller, "a controller");
+  const { status, placement } = assertDefined(controller, "a controller");
   const members = placement?.group.members ?? [];
   if (member === undefined) {
     const isRebuilt =
@@ -91,7 +91,7 @@ const HANDLERS: Readonly<Record<ControllerCommand["kind"], Handler>> = {
 
 export function applyControllerCommand(state: ClusterState, command: ControllerCommand): void {
   if (command.member !== undefined) return;
-  const controller = present(state.controller, "a controller");
+  const controller = assertDefined(state.controller, "a controller");
   controller.status = FAULTS[command.kind].to ?? controller.status;
   HANDLERS[command.kind](controller, state, command);
 }

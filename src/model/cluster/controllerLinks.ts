@@ -1,6 +1,6 @@
 /** Gives a cluster or shard the links of the member that runs its controller. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { NEVER } from "../../base/units.ts";
@@ -30,11 +30,11 @@ import type { ClusterState } from "./state.ts";
 import type { LifecycleRequest } from "./world.ts";
 
 /** True if a fault that names the controller itself cuts this link, wherever the members are. */
-function isDisconnectedByName({ divisions, linkCuts }: Disconnections, from: Address, to: Address): boolean {
-  const isIsolated = divisions.some(({ groups }) =>
+function isDisconnectedByName({ partitions, linkFaults }: Disconnections, from: Address, to: Address): boolean {
+  const isIsolated = partitions.some(({ groups }) =>
     groups.some((group) => group.includes(CONTROLLER) && !group.some(isReplica)),
   );
-  return isIsolated || linkCuts.some(({ key }) => key === linkKey(from, to));
+  return isIsolated || linkFaults.some(({ key }) => key === linkKey(from, to));
 }
 
 /** The links from `machine` to the controller and back, if `member` runs the controller. */
@@ -44,11 +44,11 @@ function borrowLinks(
   machine: ReplicaId | undefined,
 ): readonly [BorrowedLink, BorrowedLink] {
   const { config, network } = machines;
-  const deadLink = { isCut: true, quality: config.network.quality };
+  const deadLink = { isDisconnected: true, quality: config.network.quality };
   if (member === undefined || machine === undefined) return [deadLink, deadLink];
   const [neighbour = member] = listNeighbours(machines, member);
   const borrow = (endpointsOf: (controller: Address) => readonly [Address, Address]): BorrowedLink => ({
-    isCut:
+    isDisconnected:
       isDisconnectedByName(network, ...endpointsOf(CONTROLLER)) || !reachesMember(machines, ...endpointsOf(member)),
     quality:
       linkQualityOverride(config.network, ...endpointsOf(CONTROLLER)) ??
@@ -78,18 +78,19 @@ export function reachesController(
   member: Address | undefined,
   machine: ReplicaId | undefined,
 ): boolean {
-  return borrowLinks(machines, member, machine).every(({ isCut }) => !isCut);
+  return borrowLinks(machines, member, machine).every(({ isDisconnected }) => !isDisconnected);
 }
 
 /** The leading member finds the connections of killed replicas closed. A new one may also restart every silence timer. */
 function resumeWork(state: ClusterState, isElected: boolean): void {
   const { now, members, config } = state;
-  const controller = present(state.controller, "a controller");
+  const controller = assertDefined(state.controller, "a controller");
   if (isElected) controller.electedAt = now;
   if (isElected && !config.cluster.controller?.keepsTimers) controller.timersSince = now;
   if (config.cluster.controller?.detectsDisconnect !== true) return;
-  for (const { id, alive, refuses } of members)
-    if (!alive && refuses) sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);
+  for (const { id, alive, refusesConnections } of members)
+    if (!alive && refusesConnections)
+      sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);
 }
 
 function followController(
@@ -98,13 +99,13 @@ function followController(
   { view, event }: GroupReview,
   machineOf: MachineOf,
 ): void {
-  const controller = present(state.controller, "a controller");
+  const controller = assertDefined(state.controller, "a controller");
   const { network } = state;
   const ids = state.members.map(({ id }) => id);
   const { successor } = view.election ?? {};
   // Like a command, the event is reported before it takes effect, so that observers can settle the time up to now.
   if (event !== undefined) reportWorldEvent(state, state.now, event);
-  if (state.config.cluster.controller?.survivorDecides) controller.actsAlone = view.members.length === 2;
+  if (state.config.cluster.controller?.survivorDecides) controller.decidesAlone = view.members.length === 2;
   controller.placement = {
     group: view,
     majority: findLocalMajority(view, ids, machineOf),
@@ -115,7 +116,7 @@ function followController(
     network.controllerLinks = links;
     replaceDisconnections(network, network);
     dropPartitionedMessages(state);
-    state.monitor?.relinked(state);
+    state.monitor?.onLinkChange(state);
   }
   if (event?.kind === "controllerResumed") resumeWork(state, event.isElected);
 }

@@ -1,7 +1,7 @@
 /** Changes of the replicas' disks. The event loop keeps the disks, so they survive a crash of their replica. */
-import { assertNever, present } from "../../base/assert.ts";
+import { assertDefined, assertNever } from "../../base/assert.ts";
 import { type LogIndex, logIndex, term } from "../../base/ids.ts";
-import { after, type Micros } from "../../base/units.ts";
+import { addTime, type Micros } from "../../base/units.ts";
 import type { Rules } from "../protocol/config/config.ts";
 import type { Embedding } from "../protocol/item.ts";
 import {
@@ -34,7 +34,7 @@ export function applyDiskChange(disk: Disk, change: DiskChange): readonly Entry[
   while (unsynced[0] !== undefined && unsynced[0].syncEndsAt <= beginsAt) unsynced.shift();
   // A snapshot does not change the old array of entries, but starts a new one.
   const isLogReplaced = disk.entries !== entries;
-  const log = isLogReplaced ? { kept: 0, removed: entries } : { kept: length - removed.length, removed };
+  const log = isLogReplaced ? { keptCount: 0, removed: entries } : { keptCount: length - removed.length, removed };
   unsynced.push({ syncEndsAt: endsAt, before, ...log });
   disk.unsynced = unsynced;
   return removed;
@@ -45,15 +45,15 @@ export function applyDiskChange(disk: Disk, change: DiskChange): readonly Entry[
  * and vote stay: a candidate counts its own vote before the sync ends, and must not vote again in that term.
  */
 export function loseUnsynced(disk: Disk, now: Micros): boolean {
-  if (disk.peerDisk !== undefined) return loseUnsyncedVersions(disk, now);
+  if (disk.leaderlessDisk !== undefined) return loseUnsyncedVersions(disk, now);
   const lostChanges = (disk.unsynced ?? []).filter(({ syncEndsAt }) => syncEndsAt > now);
   disk.unsynced = undefined;
   if (lostChanges.length === 0) return false;
   const { damaged, currentTerm, votedFor } = disk;
   disk.entries = disk.entries.slice();
-  for (const { before, kept, removed } of lostChanges.reverse()) {
+  for (const { before, keptCount, removed } of lostChanges.reverse()) {
     Object.assign(disk, before);
-    disk.entries.splice(kept, disk.entries.length, ...removed);
+    disk.entries.splice(keptCount, disk.entries.length, ...removed);
   }
   Object.assign(disk, { currentTerm, votedFor });
   // A record that was damaged after these changes stays damaged.
@@ -80,7 +80,7 @@ function write(disk: Disk, change: DiskChange): readonly Entry[] {
       disk.needsCatchUp = false;
       return [];
     case "settled":
-      disk.settled = change.settled;
+      disk.committedConfiguration = change.settled;
       return [];
     case "snapshot":
       return replaceSnapshot(disk, change);
@@ -109,53 +109,53 @@ function replaceSnapshot(disk: Disk, change: Extract<DiskChange, { kind: "snapsh
 export interface LyingDisk {
   readonly syncTime: Micros;
   /** The data that is really on the disk. */
-  readonly written: Disk;
+  readonly durableDisk: Disk;
   /** Changes that the disk has confirmed but not written yet, the oldest first. */
-  readonly owed: { readonly at: Micros; readonly change: DiskChange }[];
+  readonly pendingWrites: { readonly at: Micros; readonly change: DiskChange }[];
 }
 
 function copyOf(disk: Disk): Disk {
-  const { peerDisk } = disk;
+  const { leaderlessDisk } = disk;
   const log = { ...disk, entries: disk.entries.slice(), unsynced: undefined };
-  return peerDisk === undefined ? log : { ...log, peerDisk: copyOfLeaderlessDisk(peerDisk) };
+  return leaderlessDisk === undefined ? log : { ...log, leaderlessDisk: copyOfLeaderlessDisk(leaderlessDisk) };
 }
 
 /** Makes a disk lie from now on: it reports changes as synced, and writes them after the time `syncTime`. */
 export function beginLying(disk: Disk, syncTime: Micros): LyingDisk {
-  return { syncTime, written: copyOf(disk), owed: [] };
+  return { syncTime, durableDisk: copyOf(disk), pendingWrites: [] };
 }
 
 function writeOwed(lyingDisk: LyingDisk, now: Micros): void {
   while (
-    lyingDisk.owed.length > 0 &&
-    after(present(lyingDisk.owed[0], "an owed change").at, lyingDisk.syncTime) <= now
+    lyingDisk.pendingWrites.length > 0 &&
+    addTime(assertDefined(lyingDisk.pendingWrites[0], "an owed change").at, lyingDisk.syncTime) <= now
   ) {
-    write(lyingDisk.written, present(lyingDisk.owed.shift(), "an owed change").change);
+    write(lyingDisk.durableDisk, assertDefined(lyingDisk.pendingWrites.shift(), "an owed change").change);
   }
 }
 
 /** Records a change that a lying disk has confirmed but not written. */
 export function recordUnwrittenChange(lyingDisk: LyingDisk, at: Micros, change: DiskChange): void {
   writeOwed(lyingDisk, at);
-  lyingDisk.owed.push({ at, change });
+  lyingDisk.pendingWrites.push({ at, change });
 }
 
 /** Reduces a lying disk to the data that it has really written, in a crash at `now`. Returns true if data was lost. */
 export function loseUnwrittenChanges(disk: Disk, lyingDisk: LyingDisk, now: Micros): boolean {
   writeOwed(lyingDisk, now);
   disk.unsynced = undefined;
-  if (lyingDisk.owed.length === 0) return false;
-  lyingDisk.owed.length = 0;
-  Object.assign(disk, copyOf(lyingDisk.written));
+  if (lyingDisk.pendingWrites.length === 0) return false;
+  lyingDisk.pendingWrites.length = 0;
+  Object.assign(disk, copyOf(lyingDisk.durableDisk));
   return true;
 }
 
 /** Writes everything that a disk has confirmed, as happens before a replica is stopped on purpose. */
-export function flushDisk(member: { readonly disk: Disk; lying: LyingDisk | undefined }): void {
+export function flushDisk(member: { readonly disk: Disk; lyingDisk: LyingDisk | undefined }): void {
   const { disk } = member;
   disk.unsynced = undefined;
-  if (disk.peerDisk !== undefined) disk.peerDisk.unsynced = [];
-  member.lying = undefined;
+  if (disk.leaderlessDisk !== undefined) disk.leaderlessDisk.unsynced = [];
+  member.lyingDisk = undefined;
 }
 
 /** The snapshot on an empty disk, without even the initial dataset. */
@@ -176,7 +176,7 @@ export function canStoreWrites({
 }): boolean {
   return (
     !conditions.refusesWrites &&
-    (disk.peerDisk !== undefined || disk.snapshot.lastIncludedIndex !== BLANK_SNAPSHOT_INDEX)
+    (disk.leaderlessDisk !== undefined || disk.snapshot.lastIncludedIndex !== BLANK_SNAPSHOT_INDEX)
   );
 }
 
@@ -186,7 +186,7 @@ function emptyLog(disk: Disk): void {
   disk.commitIndex = undefined;
   disk.entries = [];
   disk.damaged = undefined;
-  if (disk.peerDisk !== undefined) disk.peerDisk = createLeaderlessDisk(disk.peerDisk.rule);
+  if (disk.leaderlessDisk !== undefined) disk.leaderlessDisk = createLeaderlessDisk(disk.leaderlessDisk.rule);
 }
 
 /** Empties a disk. Term and vote are lost too, so a wiped replica may vote twice in a term. */
@@ -195,7 +195,7 @@ export function wipeDisk(disk: Disk): void {
   disk.currentTerm = term(0);
   disk.votedFor = undefined;
   disk.quarantinedUntil = undefined;
-  disk.settled = undefined;
+  disk.committedConfiguration = undefined;
 }
 
 /** Removes the data that a crashing replica has not written to its disk, because a safety rule is off. */
@@ -206,7 +206,7 @@ export function forgetUnpersisted(disk: Disk, rules: Rules): void {
   }
   if (rules.persistLog) return;
   disk.entries = [];
-  if (disk.peerDisk !== undefined) disk.peerDisk = createLeaderlessDisk(disk.peerDisk.rule);
+  if (disk.leaderlessDisk !== undefined) disk.leaderlessDisk = createLeaderlessDisk(disk.leaderlessDisk.rule);
 }
 
 /**
@@ -222,7 +222,7 @@ export function trimCommitIndex(disk: Disk, previousDisk: Disk): void {
 
 /** Damages the newest record with an embedding, and returns its log index; undefined if the log has no such record. */
 export function damageRecord(disk: Disk): LogIndex | undefined {
-  if (disk.peerDisk !== undefined) damageLeaderlessDisk(disk.peerDisk);
+  if (disk.leaderlessDisk !== undefined) damageLeaderlessDisk(disk.leaderlessDisk);
   for (let index = disk.entries.length - 1; index >= 0; index -= 1) {
     const entry = disk.entries[index];
     if (entry?.operation.kind !== "put") continue;
@@ -255,7 +255,7 @@ export function verifyChecksums(disk: Disk): LogIndex | undefined {
  * form replaces the intact one. Returns true if there was such a record.
  */
 export function readDamage(disk: Disk): boolean {
-  if (disk.peerDisk !== undefined) return readDamagedRecord(disk.peerDisk, damagedCopy);
+  if (disk.leaderlessDisk !== undefined) return readDamagedRecord(disk.leaderlessDisk, damagedCopy);
   const { damaged, entries } = disk;
   const damagedIndex = damaged === undefined ? -1 : damaged.index - disk.snapshot.lastIncludedIndex - 1;
   if (damaged === undefined || entries[damagedIndex] === undefined) return false;

@@ -1,6 +1,6 @@
 /** Schedules the commands that end timed faults. The schedule is sorted by time and is part of the run's state. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, type Micros } from "../../base/units.ts";
+import { addTime, type Micros } from "../../base/units.ts";
 import type { ScheduledFault, World } from "./world.ts";
 
 /** Schedules a command, usually the end of a fault, for when `duration` has passed. */
@@ -9,7 +9,7 @@ export function scheduleCommand(
   duration: Micros,
   scheduledFault: ScheduledFault,
 ): void {
-  const at = after(now, duration);
+  const at = addTime(now, duration);
   const index = repairs.findIndex((repair) => repair.at > at);
   repairs.splice(index < 0 ? repairs.length : index, 0, { ...scheduledFault, at });
 }

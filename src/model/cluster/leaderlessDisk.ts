@@ -1,5 +1,5 @@
 /** A leaderless replica's disk: item versions, and hints for other replicas. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import { compareVersions, type Embedding } from "../protocol/item.ts";
 import type { ConflictRule, StoredVersion } from "../protocol/leaderless/leaderless.ts";
@@ -43,8 +43,11 @@ function undoChange(disk: LeaderlessDisk, previous: LeaderlessDiskPart): void {
 }
 
 /** Applies one change to the disk of a leaderless cluster. A crash can undo the change until its sync ends. */
-export function changeLeaderlessDisk({ peerDisk }: Disk, change: DiskChange & LeaderlessDiskChange): void {
-  const leaderlessDisk = present(peerDisk, "the disk of a replica without a leader");
+export function changeLeaderlessDisk(
+  { leaderlessDisk: peerDisk }: Disk,
+  change: DiskChange & LeaderlessDiskChange,
+): void {
+  const leaderlessDisk = assertDefined(peerDisk, "the disk of a replica without a leader");
   if (change.sync !== undefined) {
     const { beginsAt, endsAt: syncEndsAt } = change.sync;
     leaderlessDisk.unsynced = leaderlessDisk.unsynced.filter((pending) => pending.syncEndsAt > beginsAt);
@@ -59,11 +62,11 @@ function captureUndoState({ hints, versions }: LeaderlessDisk, change: Leaderles
 }
 
 /** Undoes the changes of a disk that are not synced when its replica crashes. Returns true if there were any. */
-export function loseUnsyncedVersions({ peerDisk }: Disk, now: Micros): boolean {
-  const lostChanges = peerDisk?.unsynced.filter(({ syncEndsAt }) => syncEndsAt > now) ?? [];
-  if (peerDisk === undefined) return false;
-  peerDisk.unsynced = [];
-  for (const { before } of lostChanges.reverse()) undoChange(peerDisk, before);
+export function loseUnsyncedVersions({ leaderlessDisk }: Disk, now: Micros): boolean {
+  const lostChanges = leaderlessDisk?.unsynced.filter(({ syncEndsAt }) => syncEndsAt > now) ?? [];
+  if (leaderlessDisk === undefined) return false;
+  leaderlessDisk.unsynced = [];
+  for (const { before } of lostChanges.reverse()) undoChange(leaderlessDisk, before);
   return lostChanges.length > 0;
 }
 
@@ -90,7 +93,7 @@ export function damageLeaderlessDisk(disk: LeaderlessDisk): void {
 }
 
 /** Removes a damaged record when a replica with checksums starts, and returns its item's id; else undefined. */
-export function dropDamaged(disk: LeaderlessDisk): string | undefined {
+export function dropDamagedRecord(disk: LeaderlessDisk): string | undefined {
   const { damaged } = disk;
   if (damaged !== undefined) applyChange(disk, { kind: "versions", id: damaged, held: [] });
   return damaged;

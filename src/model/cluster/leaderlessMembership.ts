@@ -19,27 +19,30 @@ import type { MembershipGroup } from "./world.ts";
 
 interface MembershipStep {
   readonly members: Members;
-  readonly fetching?: readonly ReplicaId[];
+  readonly streamingTo?: readonly ReplicaId[];
   /**
    * The number of previous voters whose data was not streamed to the replicas that needed it; undefined if nothing had
    * to be streamed.
    */
-  readonly unheard?: number;
+  readonly unstreamedCount?: number;
 }
 
 function announceMembers(
   state: ClusterState,
   group: MembershipGroup,
-  { members, fetching = [], unheard }: MembershipStep,
+  { members, streamingTo = [], unstreamedCount }: MembershipStep,
 ): void {
   const configuration = { term: term(0), logIndex: logIndex((group.committed?.logIndex ?? 0) + 1), members };
-  state.config = { ...state.config, cluster: { ...state.config.cluster, peers: { configuration, fetching } } };
+  state.config = {
+    ...state.config,
+    cluster: { ...state.config.cluster, peers: { configuration, fetching: streamingTo } },
+  };
   recordCommittedMembers(group, configuration);
   configureReplicas(state);
   reportWorldEvent(state, state.now, {
     kind: "membersTold",
     configuration,
-    ...(unheard === undefined ? {} : { unheard }),
+    ...(unstreamedCount === undefined ? {} : { unheard: unstreamedCount }),
   });
 }
 
@@ -68,12 +71,12 @@ function quorumOf({ config: { cluster } }: ClusterState, { length }: readonly Re
  */
 function hasStreamedEnough(
   state: ClusterState,
-  { orders }: MembershipGroup,
+  { requests }: MembershipGroup,
   voters: readonly ReplicaId[],
   pendingSources: readonly ReplicaId[],
 ): boolean {
   const isLost = (id: ReplicaId) =>
-    !isUp(state, id) && orders.some((request) => request.kind === "members" && request.leaving.includes(id));
+    !isUp(state, id) && requests.some((request) => request.kind === "members" && request.leaving.includes(id));
   return !mayHideWrite(voters, pendingSources, quorumOf(state, voters), isLost);
 }
 
@@ -88,11 +91,11 @@ function joinStep(
     voters: unionOf(voters, [id]),
     learners: learners.filter((otherLearner) => otherLearner !== id),
   };
-  if (!joinsAsLearner) return { members: joinedMembers, unheard: voters.length };
-  if (!learners.includes(id)) return { members: { voters, learners: unionOf(learners, [id]) }, fetching: [id] };
+  if (!joinsAsLearner) return { members: joinedMembers, unstreamedCount: voters.length };
+  if (!learners.includes(id)) return { members: { voters, learners: unionOf(learners, [id]) }, streamingTo: [id] };
   const pendingSources = pendingStreamSources(state, group, id, voters);
   return hasStreamedEnough(state, group, voters, pendingSources)
-    ? { members: joinedMembers, unheard: pendingSources.length }
+    ? { members: joinedMembers, unstreamedCount: pendingSources.length }
     : undefined;
 }
 
@@ -106,13 +109,13 @@ function leaveStep(state: ClusterState, group: MembershipGroup, id: ReplicaId): 
   if (learners.includes(id))
     return { members: { voters, learners: learners.filter((otherLearner) => otherLearner !== id) } };
   if (outgoing === undefined)
-    return { members: { voters: remainingVoters, learners, outgoing: voters }, fetching: remainingVoters };
+    return { members: { voters: remainingVoters, learners, outgoing: voters }, streamingTo: remainingVoters };
   const running = voters.filter((voter) => isUp(state, voter));
   const pendingSources = unionOf(...running.map((replica) => pendingStreamSources(state, group, replica, outgoing)));
   const isReady =
     running.length >= quorumOf(state, voters) && !pendingSources.some((replica) => running.includes(replica));
   if (!isReady || !hasStreamedEnough(state, group, outgoing, pendingSources)) return undefined;
-  return { members: { voters, learners }, unheard: pendingSources.length };
+  return { members: { voters, learners }, unstreamedCount: pendingSources.length };
 }
 
 /** Advances or completes the first request, if it is a membership change. */

@@ -4,7 +4,7 @@
  */
 
 import { type LogIndex, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { after, between, later, type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, millis, seconds, timeBetween, ZERO } from "../../base/units.ts";
 import { type Command, createKillCommand } from "../protocol/commands.ts";
 import { electsLeader, hasController, hasLeader } from "../protocol/config/clusterTraits.ts";
 import {
@@ -41,14 +41,14 @@ const MAX_TRANSFER_RETRIES = 10;
 
 /** The result of one operator poll. */
 interface PollResult {
-  readonly stopped: readonly LifecycleRequest[];
+  readonly stopRequests: readonly LifecycleRequest[];
   /** A command that the operator gives now. */
   readonly command: Command | undefined;
 }
 
 /** Runs one operator poll and schedules the next. */
 export function pollCluster(state: ClusterState, group: MembershipGroup): PollResult {
-  const [first] = group.orders;
+  const [first] = group.requests;
   const isLeaderBased = hasLeader(state.config.cluster);
   if (!isLeaderBased) advanceLeaderlessChange(state, group, first?.kind === "members" ? first : undefined);
   const stopRequests = state.members.flatMap((member) =>
@@ -58,35 +58,38 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
     first && (first.kind === "restarts" ? restartNext(state, group, first) : handOver(state, group, first));
   if (command === undefined) sendRequestsToLeader(state, group);
   const { heartbeatInterval } = state.config.cluster;
-  group.nextAt = after(
+  group.nextAt = addTime(
     state.now,
-    first === undefined ? later(IDLE_POLL_INTERVAL, heartbeatInterval) : heartbeatInterval,
+    first === undefined ? maxTime(IDLE_POLL_INTERVAL, heartbeatInterval) : heartbeatInterval,
   );
-  return { stopped: stopRequests, command };
+  return { stopRequests, command };
 }
 
 /** True for a running replica that knows it was removed, and for a new replica that no request needs any more. */
-function shouldShutDown(state: ClusterState, { orders }: MembershipGroup, { id, alive }: Member): boolean {
+function shouldShutDown(state: ClusterState, { requests }: MembershipGroup, { id, alive }: Member): boolean {
   const membership = membershipOf(state, id);
   // Without elections, the operator itself tells a replica of its removal.
   if (membership === "removed") return !electsLeader(state.config.cluster);
   if (membership !== "newcomer") return membership === "left" && alive;
-  return !orders.some((request) => request.kind === "members" && [...request.joining, ...request.leaving].includes(id));
+  return !requests.some(
+    (request) => request.kind === "members" && [...request.joining, ...request.leaving].includes(id),
+  );
 }
 
 /** Retires a replica permanently, and returns the instruction to stop it if it is running. */
 export function endReplica(state: ClusterState, group: MembershipGroup, member: Member): readonly LifecycleRequest[] {
   const { id, alive } = member;
-  if (!group.left.includes(id)) group.left = [...group.left, id];
+  if (!group.departed.includes(id)) group.departed = [...group.departed, id];
   flushDisk(member);
   const stopRequests = alive ? stopProcess(state, id) : [];
-  member.refuses = true;
+  member.refusesConnections = true;
   reportWorldEvent(state, state.now, { kind: "replicaLeft", replicaId: id });
   return stopRequests;
 }
 
 function getRequestProgress(group: MembershipGroup, { number }: OperatorRequest, now: Micros): OperatorWork {
-  if (group.work?.order !== number) group.work = { order: number, waitsUntil: now, hasAsked: false, target: undefined };
+  if (group.work?.requestNumber !== number)
+    group.work = { requestNumber: number, waitsUntil: now, hasAsked: false, target: undefined };
   return group.work;
 }
 
@@ -109,14 +112,18 @@ function requestTransferOnce(state: ClusterState, work: OperatorWork, leavingIds
   if (leader === undefined || !leavingIds.includes(leader.id) || work.hasAsked) return undefined;
   const replicaId = pickSuccessor(state, leader, leavingIds);
   if (replicaId === undefined) return undefined;
-  Object.assign(work, { hasAsked: true, waitsUntil: after(state.now, wait) });
+  Object.assign(work, { hasAsked: true, waitsUntil: addTime(state.now, wait) });
   return { kind: "transfer", replicaId } as const;
 }
 
 /** Repeats a transfer that a rolling restart cannot do without, since a fault may have defeated the last attempt. */
 function insistOnTransfer(state: ClusterState, work: OperatorWork, leader: ReplicaId): Command | undefined {
   const { retries = 0 } = work;
-  if (work.hasAsked && retries < MAX_TRANSFER_RETRIES && between(work.waitsUntil, state.now) >= TRANSFER_RETRY_DELAY)
+  if (
+    work.hasAsked &&
+    retries < MAX_TRANSFER_RETRIES &&
+    timeBetween(work.waitsUntil, state.now) >= TRANSFER_RETRY_DELAY
+  )
     Object.assign(work, { hasAsked: false, retries: retries + 1 });
   return requestTransferOnce(state, work, [leader], DELAY_AFTER_HANDOVER);
 }
@@ -138,12 +145,12 @@ function handOver(state: ClusterState, group: MembershipGroup, request: Membersh
 function sendRequestsToLeader(state: ClusterState, group: MembershipGroup): void {
   const leader = liveLeader(state);
   if (leader === undefined) return;
-  const dueRequests = state.config.cluster.rules.oneChangeAtATime ? group.orders.slice(0, 1) : group.orders;
+  const dueRequests = state.config.cluster.rules.oneChangeAtATime ? group.requests.slice(0, 1) : group.requests;
   const requests = dueRequests.filter((request) => request.kind === "members");
   const requestKey =
     requests.length === 0 ? "" : [leader.id, leader.status.currentTerm, ...requests.map(({ number }) => number)].join();
-  if (requestKey === group.told) return;
-  group.told = requestKey;
+  if (requestKey === group.lastRequestKey) return;
+  group.lastRequestKey = requestKey;
   enqueueReplicaInput(state, leader.id, { kind: "orders", orders: requests });
 }
 
@@ -153,9 +160,9 @@ function sendRequestsToLeader(state: ClusterState, group: MembershipGroup): void
  */
 export function hasCaughtUp(state: ClusterState, work: Pick<OperatorWork, "target">, id: ReplicaId): boolean {
   const [leader, member] = [liveLeader(state), state.members[slotOf(id)]];
-  if (member?.disk.peerDisk !== undefined) {
+  if (member?.disk.leaderlessDisk !== undefined) {
     const hasHintsForIt = ({ alive, disk }: Member) =>
-      alive && disk.peerDisk?.hints.some(({ to }) => to === id) === true;
+      alive && disk.leaderlessDisk?.hints.some(({ to }) => to === id) === true;
     const awaitsHints = !state.config.cluster.leaderless?.hintInterval && state.members.some(hasHintsForIt);
     return member.alive && !member.conditions.isStarting && !awaitsHints;
   }
@@ -200,10 +207,10 @@ function restartNext(state: ClusterState, group: MembershipGroup, request: Rolli
   const isAwaited =
     last !== undefined &&
     allMembersOf(committedMembers(state)).includes(last) &&
-    !leavingReplicas(group.orders).includes(last);
+    !leavingReplicas(group.requests).includes(last);
   const isGuarded = plan.caughtUp && state.config.cluster.rollingRestart === "safe";
-  const hasTimedOut = isGuarded && between(work.waitsUntil, state.now) >= ROLLING_RESTART_TIMEOUT;
-  if (isAwaited && isDraining(state.config.cluster, between(work.waitsUntil, state.now))) return undefined;
+  const hasTimedOut = isGuarded && timeBetween(work.waitsUntil, state.now) >= ROLLING_RESTART_TIMEOUT;
+  if (isAwaited && isDraining(state.config.cluster, timeBetween(work.waitsUntil, state.now))) return undefined;
   // A blocked restart has already seen the last replica catch up.
   if (plan.caughtUp && isAwaited && !request.isBlocked && !hasCaughtUp(state, work, last)) {
     if (hasTimedOut) abandonRestart(state, group, request, `${nameOf(last)} did not catch up`);
@@ -227,9 +234,9 @@ function restartNext(state: ClusterState, group: MembershipGroup, request: Rolli
     const transfer = insistOnTransfer(state, work, leader);
     if (transfer !== undefined) return transfer;
   }
-  if (next === undefined && group.orders.length > 1) {
+  if (next === undefined && group.requests.length > 1) {
     // Queued membership changes go first, since they may replace the voter that the restart is waiting for.
-    group.orders = [...group.orders.slice(1), unblockedRequest];
+    group.requests = [...group.requests.slice(1), unblockedRequest];
     group.work = undefined;
     return undefined;
   }
@@ -241,15 +248,15 @@ function restartNext(state: ClusterState, group: MembershipGroup, request: Rolli
         request,
         `stopping another replica would ${hasController(state.config.cluster) ? "stop writes" : "leave no quorum"}`,
       );
-    else if (!isBlocked) group.orders = group.orders.with(0, { ...request, isBlocked: true });
+    else if (!isBlocked) group.requests = group.requests.with(0, { ...request, isBlocked: true });
     return undefined;
   }
-  if (isBlocked) group.orders = group.orders.with(0, unblockedRequest);
+  if (isBlocked) group.requests = group.requests.with(0, unblockedRequest);
   const handover = plan.handOver ? requestTransferOnce(state, work, [next], DELAY_AFTER_HANDOVER) : undefined;
   if (handover !== undefined) return handover;
-  group.orders = [{ ...unblockedRequest, stopped: [...stopped, next] }, ...group.orders.slice(1)];
+  group.requests = [{ ...unblockedRequest, stopped: [...stopped, next] }, ...group.requests.slice(1)];
   Object.assign(work, {
-    waitsUntil: after(state.now, after(plan.lasts, micros(1))),
+    waitsUntil: addTime(state.now, addTime(plan.lasts, micros(1))),
     hasAsked: false,
     target: undefined,
   });

@@ -1,7 +1,7 @@
 /** Validates membership commands and turns them into requests in the operator's queue. */
 
 import { MAX_REPLICAS, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { after, micros, ZERO } from "../../base/units.ts";
+import { addTime, micros, ZERO } from "../../base/units.ts";
 import type { Command } from "../protocol/commands.ts";
 import { electsLeader, hasController } from "../protocol/config/clusterTraits.ts";
 import { usesRegionalQuorums } from "../protocol/config/effectiveConfig.ts";
@@ -20,7 +20,7 @@ export type OperatorCommand = Extract<
 >;
 
 /** The voters after all these requests have completed. */
-function plannedVoters(world: World, requests = world.group?.orders ?? []): readonly ReplicaId[] {
+function plannedVoters(world: World, requests = world.group?.requests ?? []): readonly ReplicaId[] {
   const leavingIds = leavingReplicas(requests);
   return unionOf(committedMembers(world).voters, joiningReplicas(requests)).filter((id) => !leavingIds.includes(id));
 }
@@ -43,7 +43,7 @@ function checkEnoughRemain({ config: { cluster } }: World, field: string, remain
 function validateRemoval(world: World, id: ReplicaId, isReplaced: boolean): Problem {
   const voters = plannedVoters(world);
   const { voters: currentVoters, learners } = committedMembers(world);
-  const isOrdered = world.group?.orders.some((request) => request.kind === "members" && request.leaving.includes(id));
+  const isOrdered = world.group?.requests.some((request) => request.kind === "members" && request.leaving.includes(id));
   if (isOrdered === true) return problem("replicaId", `${nameOf(id)} is already being removed.`);
   if (voters.includes(id) && !currentVoters.includes(id)) {
     return problem("replicaId", `${nameOf(id)} is still joining. Cancel that membership change instead.`);
@@ -74,7 +74,7 @@ function validateVoters(world: World, voters: readonly ReplicaId[]): Problem {
 }
 
 function findRequest({ group }: World, number: number | undefined): OperatorRequest | undefined {
-  return group?.orders.find((request) => number === undefined || request.number === number);
+  return group?.requests.find((request) => number === undefined || request.number === number);
 }
 
 function validateCancellation(world: World, request: OperatorRequest | undefined): Problem {
@@ -84,7 +84,7 @@ function validateCancellation(world: World, request: OperatorRequest | undefined
   if (
     plannedVoters(
       world,
-      group?.orders.filter(({ partOf }) => partOf !== request.partOf),
+      group?.requests.filter(({ partOf }) => partOf !== request.partOf),
     ).length === 0
   ) {
     return problem(
@@ -122,7 +122,7 @@ export function validateOperatorCommand(world: World, command: OperatorCommand):
     case "changeMembers":
       return validateVoters(world, command.voters);
     case "restartAll":
-      return world.group?.orders.some(({ kind }) => kind === "restarts") === true
+      return world.group?.requests.some(({ kind }) => kind === "restarts") === true
         ? problem("lasts", "A rolling restart is already in progress.")
         : undefined;
     case "cancelOrder":
@@ -135,9 +135,9 @@ export function validateOperatorCommand(world: World, command: OperatorCommand):
  */
 function wakeOperator(state: ClusterState): MembershipGroup {
   const { voters: haveVoted } = committedMembers(state);
-  const nextAt = after(state.now, micros(1));
-  const emptyGroup = { orders: [], lastOrder: 0, told: "", work: undefined, nextAt: ZERO };
-  state.group ??= { committed: undefined, haveVoted, haveJoined: haveVoted, left: [], ...emptyGroup };
+  const nextAt = addTime(state.now, micros(1));
+  const emptyGroup = { requests: [], lastOrder: 0, lastRequestKey: "", work: undefined, nextAt: ZERO };
+  state.group ??= { committed: undefined, haveVoted, haveJoined: haveVoted, departed: [], ...emptyGroup };
   state.group.nextAt = nextAt;
   return state.group;
 }
@@ -172,7 +172,7 @@ function queueChange(state: ClusterState, group: MembershipGroup, change: Change
     }),
   );
   group.lastOrder += requests.length;
-  group.orders = [...group.orders, ...requests];
+  group.requests = [...group.requests, ...requests];
 }
 
 /**
@@ -185,7 +185,7 @@ function cancelRequests(state: ClusterState, group: MembershipGroup, partOf: num
     reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "takenBack" });
   const cancelledRequests = removeRequests(group, () => true);
   queueChange(state, group, { joining: [], leaving: joiningReplicas(endedRequests), way: "single" });
-  group.orders = [...group.orders, ...cancelledRequests];
+  group.requests = [...group.requests, ...cancelledRequests];
 }
 
 /** Drops all requests, because one replica was forced to form a new cluster. */
@@ -226,7 +226,7 @@ export function enqueueOperatorRequests(state: ClusterState, command: OperatorCo
       const { kind: _, ...plan } = command;
       group.lastOrder += 1;
       const number = group.lastOrder;
-      group.orders = [...group.orders, { kind: "restarts", number, partOf: number, plan, stopped: [] }];
+      group.requests = [...group.requests, { kind: "restarts", number, partOf: number, plan, stopped: [] }];
       break;
     }
     case "cancelOrder":

@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { isServing } from "../leaderless/bootstrap.ts";
-import { countedAmong, hasReadQuorum, readReplicas } from "../leaderless/quorums.ts";
+import { filterQuorumVoters, hasReadQuorum, listReadReplicas } from "../leaderless/quorums.ts";
 import { mergeVersionsByItem } from "../leaderless/searches.ts";
 import type { LeaderlessState } from "../leaderless/state.ts";
 import { getVersions, visibleItems } from "../leaderless/versionStore.ts";
@@ -27,8 +27,8 @@ function answerFrom(replica: AnyReplica): ProbeAnswer {
 
 function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessState[]): ProbeAnswer | undefined {
   if (!isServing(coordinator)) return undefined;
-  const readSet = readReplicas(coordinator.config);
-  const ids: readonly ReplicaId[] = countedAmong(
+  const readSet = listReadReplicas(coordinator.config);
+  const ids: readonly ReplicaId[] = filterQuorumVoters(
     coordinator,
     readSet,
     peers.filter(isServing).map(({ id }) => id),

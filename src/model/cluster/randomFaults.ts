@@ -3,7 +3,7 @@
  * schedule is part of the run's state, so a replay hits the same replicas.
  */
 import { nextBelow } from "../../base/rng.ts";
-import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { addTime, type Micros, minTime, NEVER } from "../../base/units.ts";
 import type { RandomFaultPlan } from "../protocol/commands.ts";
 import { resolveFaultEnd } from "./activeFaults.ts";
 import { scheduleCommand } from "./faultExpiry.ts";
@@ -13,19 +13,19 @@ import type { ScheduledFault, World } from "./world.ts";
 
 /** Starts injecting the faults of `plan`, beginning immediately. Passing undefined stops the injection. */
 export function setRandomFaults(
-  gameDay: Pick<World["gameDay"], "plan" | "nextAt" | "struck">,
+  gameDay: Pick<World["gameDay"], "plan" | "nextAt" | "faultCount">,
   plan: RandomFaultPlan | undefined,
   now: Micros,
 ): void {
   gameDay.plan = plan;
   gameDay.nextAt = plan === undefined ? NEVER : now;
-  if (plan !== undefined) gameDay.struck = 0;
+  if (plan !== undefined) gameDay.faultCount = 0;
 }
 
 /** When the next random fault, recovery, operator poll or controller election is due; {@link NEVER} if there is none. */
 export function nextScheduledFaultAt({ gameDay, group, controllerGroup }: World): Micros {
-  const fault = earlier(gameDay.nextAt, gameDay.repairs[0]?.at ?? NEVER);
-  return earlier(fault, earlier(group?.nextAt ?? NEVER, controllerGroup?.nextAt ?? NEVER));
+  const fault = minTime(gameDay.nextAt, gameDay.repairs[0]?.at ?? NEVER);
+  return minTime(fault, minTime(group?.nextAt ?? NEVER, controllerGroup?.nextAt ?? NEVER));
 }
 
 /** Takes the fault or repair that is due now; undefined if it would change nothing. Schedules the next fault. */
@@ -43,9 +43,9 @@ export function takeScheduledFault(state: World): ScheduledFault | undefined {
   }
   const { plan } = gameDay;
   if (plan === undefined || gameDay.nextAt > now) return undefined;
-  gameDay.nextAt = after(now, plan.every);
+  gameDay.nextAt = addTime(now, plan.every);
   const scheduledFault = drawRandomFault(state, plan);
-  if (scheduledFault !== undefined) gameDay.struck += 1;
+  if (scheduledFault !== undefined) gameDay.faultCount += 1;
   return scheduledFault;
 }
 
@@ -57,7 +57,7 @@ function drawRandomFault(state: World, { fault, lasts }: RandomFaultPlan): Sched
     ({ id, alive }) => alive && validateCommand(state, { ...fault, replicaId: id }) === undefined,
   );
   if (validTargets.length === 0) return undefined;
-  const replicaId = validTargets[nextBelow(state.aims.rng, validTargets.length)]?.id;
+  const replicaId = validTargets[nextBelow(state.selectors.rng, validTargets.length)]?.id;
   if (replicaId === undefined) return undefined;
   state.gameDay.lastFault -= 1;
   const number = state.config.faults === "together" ? undefined : state.gameDay.lastFault;

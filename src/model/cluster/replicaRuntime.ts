@@ -48,7 +48,7 @@ interface ReplicaRuntime {
   /** The input that the replica gets when its next timer fires. */
   dueTimer(state: AnyReplica): ReplicaInput;
   /** The state that the checkers inspect after a step. */
-  shown(state: AnyReplica): ObservedState;
+  observe(state: AnyReplica): ObservedState;
   /** The public state of the replica, as a copy that later steps do not change. */
   status(state: AnyReplica): ReplicaStatus;
 }
@@ -59,7 +59,7 @@ const RUNTIMES: Readonly<Record<ClusterKind, ReplicaRuntime>> = {
     accept: (state: ReplicaState, input, at) => processInput(raft, state, input, at),
     nextTimerAt,
     dueTimer,
-    shown: observeState,
+    observe: observeState,
     status: statusOf,
   },
   leaderless: {
@@ -67,7 +67,7 @@ const RUNTIMES: Readonly<Record<ClusterKind, ReplicaRuntime>> = {
     accept: (state: LeaderlessState, input, at) => processInput(leaderlessProgram, state, input, at),
     nextTimerAt: nextLeaderlessTimerAt,
     dueTimer: leaderlessTimer,
-    shown: observeState,
+    observe: observeState,
     status: leaderlessStatus,
   },
 };
@@ -109,7 +109,7 @@ function toStateMachine(state: AnyReplica): Machine<ReplicaInput, StepRecord> {
         source,
         timer: input.kind === "timer" ? input.timer : undefined,
         effects,
-        shown: machine.shown(state),
+        observed: machine.observe(state),
       };
     },
   };
@@ -117,6 +117,6 @@ function toStateMachine(state: AnyReplica): Machine<ReplicaInput, StepRecord> {
 
 /** Makes a replica process the events of `work`, a window of virtual time. Changes `state` in place. */
 export function runReplica(state: AnyReplica, work: ReplicaWork): WorkOutcome {
-  const { processed, taken } = interleave(toStateMachine(state), work.inputs, work.until, work.limit);
-  return { records: processed, taken, status: runtimeFor(state).status(state) };
+  const { processed, inputCount } = interleave(toStateMachine(state), work.inputs, work.until, work.limit);
+  return { records: processed, inputCount, status: runtimeFor(state).status(state) };
 }

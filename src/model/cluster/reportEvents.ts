@@ -2,7 +2,7 @@
  * Reports notable events ("facts"): numbers each one, updates the run's counters and notifies the observers. The run's
  * own facts have integer sequence numbers, which do not depend on the observers.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { type ClientId, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import {
@@ -24,10 +24,10 @@ import type { UserWrite, World } from "./world.ts";
 type Unnumbered<Event> = Event extends unknown ? Omit<Event, "at" | "sequence"> : never;
 
 function emit(state: ClusterState, at: Micros, event: Unnumbered<ClusterEvent>): void {
-  const { facts, observer, monitor } = state;
-  facts.last = Math.floor(facts.last) + 1;
+  const { eventSequence, observer, monitor } = state;
+  eventSequence.last = Math.floor(eventSequence.last) + 1;
   if (observer === undefined && monitor === undefined) return;
-  const numberedEvent = { at, sequence: facts.last, ...event };
+  const numberedEvent = { at, sequence: eventSequence.last, ...event };
   observer?.fact(numberedEvent);
   monitor?.fact(numberedEvent, state);
 }
@@ -41,9 +41,13 @@ export function reportWorldEvent(state: ClusterState, at: Micros, fact: WorldEve
  * Reports an event that the monitor detected. Its fractional sequence number places it between the run's own
  * events.
  */
-export function reportObserverEvent({ facts, observer }: ClusterView, at: Micros, fact: ObserverEvent): ClusterEvent {
-  facts.last += OBSERVER_SEQUENCE_STEP;
-  const event = { at, sequence: facts.last, source: "world", fact } as const;
+export function reportObserverEvent(
+  { eventSequence, observer }: ClusterView,
+  at: Micros,
+  fact: ObserverEvent,
+): ClusterEvent {
+  eventSequence.last += OBSERVER_SEQUENCE_STEP;
+  const event = { at, sequence: eventSequence.last, source: "world", fact } as const;
   observer?.fact(event);
   return event;
 }
@@ -55,7 +59,7 @@ export function reportReplicaEvent(state: ClusterState, at: Micros, replicaId: R
   else if (fact.kind === "rolledBack") counters.entriesRolledBack += fact.to - fact.from + 1;
   else if (fact.kind === "snapshotInstalled") counters.entriesRolledBack += fact.undone;
   else if (fact.kind === "indexRebuildStarted" || fact.kind === "indexRebuildEnded") {
-    const member = present(state.members[slotOf(replicaId)], "the replica that reports an event");
+    const member = assertDefined(state.members[slotOf(replicaId)], "the replica that reports an event");
     recordRebuildChange(state, member, fact.kind === "indexRebuildStarted", at);
   }
   const endedRequests =

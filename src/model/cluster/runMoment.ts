@@ -2,7 +2,7 @@
  * Finds an exact point within one instant. An instant begins with its scheduled faults and commands, and ends with its
  * events. A run can stand after any of them. Some do not count as events, so only the run hash tells the points apart.
  */
-import { after, micros } from "../../base/units.ts";
+import { addTime, micros } from "../../base/units.ts";
 import type { RunMoment } from "../protocol/session.ts";
 import type { Run } from "./run.ts";
 
@@ -11,16 +11,16 @@ export function isAtMoment(run: Run, { at, events, hash }: RunMoment): boolean {
 }
 
 /** True if `moment` may still lie ahead in its instant, whose commands the run has taken. */
-export function isShortOfMoment(run: Run, { at, events = 0, hash }: RunMoment): boolean {
+export function isBeforeMoment(run: Run, { at, events = 0, hash }: RunMoment): boolean {
   if (run.dueAt > at || run.totalEvents > events) return false;
   return run.totalEvents < events || (hash !== undefined && run.hash() !== hash);
 }
 
 /** Processes the events of the moment's instant that come before it. The run must have reached that instant. */
 export function stepToMoment(run: Run, moment: RunMoment): void {
-  while (isShortOfMoment(run, moment)) {
+  while (isBeforeMoment(run, moment)) {
     if (run.totalEvents !== moment.events) run.step();
     // A message to a dead replica changes only the hash, and a sharded run's step would go past it.
-    else run.runUntil(after(moment.at, micros(1)), () => true);
+    else run.runUntil(addTime(moment.at, micros(1)), () => true);
   }
 }

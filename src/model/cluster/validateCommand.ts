@@ -121,7 +121,9 @@ function validateSender(
 }
 
 function hasMembershipChanged({ group }: World): boolean {
-  return group !== undefined && (group.committed !== undefined || group.orders.some(({ kind }) => kind === "members"));
+  return (
+    group !== undefined && (group.committed !== undefined || group.requests.some(({ kind }) => kind === "members"))
+  );
 }
 
 /** The reason why `command` cannot be executed, either in any run like this one or only now; undefined if it can. */

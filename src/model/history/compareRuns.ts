@@ -2,8 +2,8 @@
  * Computes the runs of a comparison incrementally: one seed and script under several settings, or arbitrary given runs.
  * Finished runs can be shown at any time.
  */
-import { InvariantError, present } from "../../base/assert.ts";
-import { after, between, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { assertDefined, InvariantError } from "../../base/assert.ts";
+import { addTime, type Micros, maxTime, micros, timeBetween, ZERO } from "../../base/units.ts";
 import { currentClusterConfig } from "../cluster/membership.ts";
 import type { Run } from "../cluster/run.ts";
 import { buildFrame } from "../observers/buildFrame.ts";
@@ -35,20 +35,20 @@ class RunViewer {
     this.#timeline = timeline;
   }
 
-  picture(at: Micros, span: ComparedSpan, runId: number, { playing, rate }: ComparisonPlayback): Frame {
+  frameAt(at: Micros, span: ComparedSpan, runId: number, { isPlaying, rate }: ComparisonPlayback): Frame {
     // The checkpoint at the start of the span precedes that instant's events. One microsecond later, they have
     // happened.
-    const replay = this.#timeline.replayTo(later(at, after(span.from, micros(1))), this.#cachedRun);
+    const replay = this.#timeline.replayTo(maxTime(at, addTime(span.from, micros(1))), this.#cachedRun);
     monitorOf(replay.run.state).endWaiting();
     replay.advance();
     this.#cachedRun = replay.run;
     const frame = buildFrame(replay.run.state, {
       runId,
-      playing,
+      isPlaying,
       playbackRate: rate,
-      reachedRate: playing ? rate : 0,
+      actualRate: isPlaying ? rate : 0,
       failure: undefined,
-      travelled: { end: span.to, branch: 0, fact: 0 },
+      extent: { end: span.to, branch: 0, lastSequence: 0 },
     });
     // The small view of a compared run needs no events or receipts, so avoid sending their embeddings to another
     // thread.
@@ -58,7 +58,7 @@ class RunViewer {
 
 interface FinishedRun {
   readonly run: ComparedRun;
-  readonly shown: RunViewer;
+  readonly viewer: RunViewer;
 }
 
 interface RunInProgress {
@@ -85,16 +85,16 @@ export class RunComparer {
       this.#candidates = request.runs.map((run, position) => ({
         ...run,
         key: String(position),
-        was: [],
+        originalTargets: [],
         startsHere: false,
       }));
     } else this.#baseline = new BaselineReplay(request.inputs, this.#dataset(request.inputs), request);
   }
 
   /** Progress since the current columns were chosen: the computed share of the remaining virtual time, from 0 to 1. */
-  get share(): number {
-    const { done, all } = this.#progress();
-    return all === this.#progressOffset ? 1 : (done - this.#progressOffset) / (all - this.#progressOffset);
+  get fractionDone(): number {
+    const { completed, total } = this.#progress();
+    return total === this.#progressOffset ? 1 : (completed - this.#progressOffset) / (total - this.#progressOffset);
   }
 
   /** All compared runs with their measured numbers; undefined until the last run is computed. */
@@ -112,7 +112,7 @@ export class RunComparer {
     const wantedKeys = new Set(columns.map(runKeyOf));
     for (const key of this.#finishedRuns.keys()) if (!wantedKeys.has(key)) this.#finishedRuns.delete(key);
     if (this.#current !== undefined && !wantedKeys.has(this.#current.key)) this.#current = undefined;
-    this.#progressOffset = this.#progress().done;
+    this.#progressOffset = this.#progress().completed;
     return columns.map((column) => this.#finishedRuns.get(runKeyOf(column))?.run);
   }
 
@@ -130,7 +130,7 @@ export class RunComparer {
       this.#current ??= this.#begin(candidate);
       const { key, measured, timeline } = this.#current;
       if (!measured.advance(shouldPause)) return false;
-      this.#finishedRuns.set(key, { run: measured.result(), shown: new RunViewer(timeline) });
+      this.#finishedRuns.set(key, { run: measured.result(), viewer: new RunViewer(timeline) });
       this.#current = undefined;
     }
   }
@@ -138,22 +138,22 @@ export class RunComparer {
   /** Frames of all compared runs at time `at`; undefined for a run that is not computed yet. */
   pictures(at: Micros, playback: ComparisonPlayback): PerColumn<Frame> {
     return (this.#candidates ?? []).map(({ key }, position) =>
-      this.#finishedRuns.get(key)?.shown.picture(at, this.#request, position + 1, playback),
+      this.#finishedRuns.get(key)?.viewer.frameAt(at, this.#request, position + 1, playback),
     );
   }
 
   /** Virtual time that the runs of the current columns need in all, and the part of it that is computed. */
-  #progress(): { readonly done: number; readonly all: number } {
+  #progress(): { readonly completed: number; readonly total: number } {
     const { to } = this.#request;
-    const { reached, end } = this.#baseline?.progress ?? { reached: ZERO, end: ZERO };
-    let [completed, total]: [number, number] = [reached, end];
+    const { reachedAt, end } = this.#baseline?.progress ?? { reachedAt: ZERO, end: ZERO };
+    let [completed, total]: [number, number] = [reachedAt, end];
     for (const [key, start] of this.#starts()) {
-      const duration = between(start, to);
+      const duration = timeBetween(start, to);
       total += duration;
       if (this.#finishedRuns.has(key)) completed += duration;
-      else if (this.#current?.key === key) completed += between(start, this.#current.measured.now);
+      else if (this.#current?.key === key) completed += timeBetween(start, this.#current.measured.now);
     }
-    return { done: completed, all: total };
+    return { completed, total };
   }
 
   #starts(): ReadonlyMap<string, Micros> {
@@ -172,25 +172,25 @@ export class RunComparer {
   #columns(): readonly ComparisonCandidate[] {
     const request = this.#request;
     if (request.kind !== "settings") return [];
-    const { aimed, departure } = present(this.#baseline, "the run that goes ahead");
-    const { state } = present(departure, "the run at the beginning of the span").run;
-    return candidateRuns(request, aimed, state.commands.length, currentClusterConfig(state));
+    const { rewrittenCommands, departure } = assertDefined(this.#baseline, "the run that goes ahead");
+    const { state } = assertDefined(departure, "the run at the beginning of the span").run;
+    return candidateRuns(request, rewrittenCommands, state.commands.length, currentClusterConfig(state));
   }
 
-  #begin({ key, name, inputs, was, startsHere: isCopy }: ComparisonCandidate): RunInProgress {
+  #begin({ key, name, inputs, originalTargets, startsHere: isCopy }: ComparisonCandidate): RunInProgress {
     const dataset = this.#dataset(inputs);
     const timeline = new Timeline(inputs, dataset);
     const { run, meter } = isCopy
       ? this.#forkAtSpanStart(dataset)
       : { run: createRun(inputs, dataset, MINIMAL_MONITORING), meter: undefined };
     const { from, to } = this.#request;
-    const span = { from, to: later(from, to) };
-    return { key, timeline, measured: new MeasuredRun({ name, inputs, was, span, run, meter, timeline }) };
+    const span = { from, to: maxTime(from, to) };
+    return { key, timeline, measured: new MeasuredRun({ name, inputs, originalTargets, span, run, meter, timeline }) };
   }
 
   /** A copy of the open run at the beginning of the span. */
   #forkAtSpanStart(dataset: DatasetContent): ComparisonStart {
-    const { run, meter } = present(this.#baseline?.departure, "the run at the beginning of the span");
+    const { run, meter } = assertDefined(this.#baseline?.departure, "the run at the beginning of the span");
     return { run: copyRun(run, dataset), meter };
   }
 }

@@ -2,7 +2,7 @@
  * Replays the open run to prepare a comparison. Resolves each command's target, and copies the run at the start of the
  * span so that the compared runs can fork from there.
  */
-import { earlier, later, type Micros, ZERO } from "../../base/units.ts";
+import { type Micros, maxTime, minTime, ZERO } from "../../base/units.ts";
 import { runWithIndexes } from "../cluster/indexBuilding.ts";
 import { everyFewEvents, type Run } from "../cluster/run.ts";
 import { pointSpacing, RunMeter } from "../observers/comparisonMeter.ts";
@@ -42,13 +42,13 @@ export class BaselineReplay {
   }
 
   /** The time that the run has reached, and the time at which this preparation is complete. */
-  get progress(): { readonly reached: Micros; readonly end: Micros } {
-    const end = later(this.#span.from, this.#commands.at(-1)?.at ?? ZERO);
-    return { reached: earlier(this.#run.at, end), end };
+  get progress(): { readonly reachedAt: Micros; readonly end: Micros } {
+    const end = maxTime(this.#span.from, this.#commands.at(-1)?.at ?? ZERO);
+    return { reachedAt: minTime(this.#run.at, end), end };
   }
 
   /** The commands that the run has taken so far, in the form for other runs. */
-  get aimed(): readonly RewrittenCommand[] {
+  get rewrittenCommands(): readonly RewrittenCommand[] {
     return this.#rewrittenCommands;
   }
 
@@ -82,8 +82,8 @@ export class BaselineReplay {
   /** Gives the run a command in the form for other runs, so that copies of this run also find "the same" replica. */
   #applyCommand(original: TimedCommand): void {
     const { state } = this.#run;
-    const timed = this.#finder.aim(state, original);
-    this.#run.take(timed);
-    this.#rewrittenCommands.push({ timed, was: replicaHitBy(state, timed.command) });
+    const timedCommand = this.#finder.retarget(state, original);
+    this.#run.applyCommand(timedCommand);
+    this.#rewrittenCommands.push({ timedCommand, originalTarget: replicaHitBy(state, timedCommand.command) });
   }
 }

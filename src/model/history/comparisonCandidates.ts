@@ -24,7 +24,7 @@ export interface ComparisonCandidate {
   readonly name: string;
   readonly inputs: RunInputs;
   /** For each command, the replica that it hit in the open run; undefined if it hits the same replica in both runs. */
-  readonly was: readonly (ReplicaId | undefined)[];
+  readonly originalTargets: readonly (ReplicaId | undefined)[];
   /** True if the run begins with a copy of the open run at the beginning of the span, and not at virtual time 0. */
   readonly startsHere: boolean;
 }
@@ -34,26 +34,26 @@ type SettingsComparisonRequest = Extract<ComparisonRequest, { kind: "settings" }
 /** The parts of a column's run that differ between clusters with and without a leader. */
 interface ClusterTypeHooks {
   /** The settings of a column that have an effect in its cluster type. */
-  readonly telling: (column: ComparedSettings) => Partial<ComparedSettings>;
+  readonly effectiveSettings: (column: ComparedSettings) => Partial<ComparedSettings>;
   /** The form in which the column's run takes a command of an open run of the same kind. */
-  readonly given: (rewritten: RewrittenCommand) => TimedCommand;
+  readonly adapt: (rewritten: RewrittenCommand) => TimedCommand;
 }
 
 const HOOKS_BY_CLUSTER_TYPE: Readonly<Record<ClusterKind, ClusterTypeHooks>> = {
-  led: { telling: ({ controller: _, ...column }) => column, given: ({ timed }) => timed },
+  led: { effectiveSettings: ({ controller: _, ...column }) => column, adapt: ({ timedCommand }) => timedCommand },
   leaderless: {
     // A leaderless cluster has no read policy.
-    telling: ({ mode, writeQuorum, readQuorum }) => ({ mode, writeQuorum, readQuorum }),
-    given: withResolvedTarget,
+    effectiveSettings: ({ mode, writeQuorum, readQuorum }) => ({ mode, writeQuorum, readQuorum }),
+    adapt: withResolvedTarget,
   },
 };
 
-function withResolvedTarget({ timed, was }: RewrittenCommand): TimedCommand {
-  return convertCommand(timed, () => was);
+function withResolvedTarget({ timedCommand, originalTarget }: RewrittenCommand): TimedCommand {
+  return convertCommand(timedCommand, () => originalTarget);
 }
 
 function effectiveSettings(column: ComparedSettings): Partial<ComparedSettings> {
-  return HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].telling(column);
+  return HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].effectiveSettings(column);
 }
 
 /** Key of the run under a column's settings. Columns with equal keys share one run. */
@@ -95,7 +95,7 @@ function dropControllerCommands(candidate: ComparisonCandidate): ComparisonCandi
   return {
     ...candidate,
     inputs: { ...candidate.inputs, commands: commands.filter((timedCommand) => timedCommand !== undefined) },
-    was: candidate.was.filter((_, position) => commands[position] !== undefined),
+    originalTargets: candidate.originalTargets.filter((_, position) => commands[position] !== undefined),
   };
 }
 
@@ -111,7 +111,7 @@ function adaptCommand(
 ): TimedCommand {
   return hasOtherClusterType(request, column)
     ? withResolvedTarget(rewritten)
-    : HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].given(rewritten);
+    : HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].adapt(rewritten);
 }
 
 /**
@@ -129,8 +129,12 @@ function candidateFromSpanStart(
   const adapt = (rewritten: RewrittenCommand) => adaptCommand(request, column, rewritten);
   const isConverted = hasOtherClusterType(request, column);
   const earlierCommands = rewrittenCommands.slice(0, appliedCount);
-  const commandsBefore = isConverted ? earlierCommands.map(adapt) : earlierCommands.map(({ timed }) => timed);
-  const laterCommands = rewrittenCommands.slice(appliedCount).filter(({ timed }) => !changesComparedSetting(timed));
+  const commandsBefore = isConverted
+    ? earlierCommands.map(adapt)
+    : earlierCommands.map(({ timedCommand }) => timedCommand);
+  const laterCommands = rewrittenCommands
+    .slice(appliedCount)
+    .filter(({ timedCommand }) => !changesComparedSetting(timedCommand));
   const config = isConverted ? convertForColumn(column, inputs.config, commandsBefore) : inputs.config;
   const clusterAtStart = isConverted
     ? clusterOfSize(
@@ -150,10 +154,10 @@ function candidateFromSpanStart(
       config,
       commands: [...commandsBefore, ...choices.map((command) => ({ at: from, command })), ...laterCommands.map(adapt)],
     },
-    was: [
-      ...earlierCommands.map(({ was }) => (isConverted ? was : undefined)),
+    originalTargets: [
+      ...earlierCommands.map(({ originalTarget }) => (isConverted ? originalTarget : undefined)),
       ...choices.map(() => undefined),
-      ...laterCommands.map(({ was }) => was),
+      ...laterCommands.map(({ originalTarget }) => originalTarget),
     ],
     startsHere: !isConverted,
   };
@@ -167,7 +171,7 @@ function candidateFromRunStart(
 ): ComparisonCandidate {
   const { inputs } = request;
   const { config } = inputs;
-  const keptCommands = rewrittenCommands.filter(({ timed }) => !changesComparedSetting(timed));
+  const keptCommands = rewrittenCommands.filter(({ timedCommand }) => !changesComparedSetting(timedCommand));
   return {
     key: runKeyOf(column),
     name: column.mode,
@@ -176,7 +180,7 @@ function candidateFromRunStart(
       config: convertForColumn(column, { ...config, cluster: { ...config.cluster, ...effectiveSettings(column) } }, []),
       commands: keptCommands.map((rewritten) => adaptCommand(request, column, rewritten)),
     },
-    was: keptCommands.map(({ was }) => was),
+    originalTargets: keptCommands.map(({ originalTarget }) => originalTarget),
     startsHere: false,
   };
 }

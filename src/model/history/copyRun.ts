@@ -39,12 +39,12 @@ export function isImmutable(value: object): boolean {
 
 /** Forks `run`. The copy has no observer and sends no events to a view. */
 export function copyRun(run: Run, dataset: DatasetContent): Run {
-  return resumeFromSnapshot(deepClone(run.standing(), isImmutable), dataset);
+  return resumeFromSnapshot(deepClone(run.snapshot(), isImmutable), dataset);
 }
 
 /** Makes a copy of the whole state of `run` as bytes, for a checkpoint. */
 export function packRun(run: Run, pool: ChunkPool): PackedGraph<RunSnapshot> {
-  return new PackedGraph(run.standing(), isImmutable, pool);
+  return new PackedGraph(run.snapshot(), isImmutable, pool);
 }
 
 function isTimed(value: object): value is TimedCommand {
@@ -82,6 +82,6 @@ function isClusterSnapshot(snapshot: RunSnapshot): snapshot is ClusterSnapshot {
 
 /** Resumes a run from `snapshot`, and takes ownership of that state. */
 export function resumeFromSnapshot(snapshot: RunSnapshot, dataset: DatasetContent): Run {
-  if (!isClusterSnapshot(snapshot)) return getShardedFactory().goOn(snapshot, dataset);
+  if (!isClusterSnapshot(snapshot)) return getShardedFactory().resume(snapshot, dataset);
   return new InlineRun(snapshot.state.config, dataset, "event", undefined, snapshot);
 }

@@ -11,15 +11,15 @@ export class DeferredWorkTracker {
   /** Events whose inputs wait in the replica, in order; undefined for an event from before the replica was observed. */
   readonly #inbox: (EventId | undefined)[];
   /** Events whose effects wait in the replica, in order of release, each with the object that holds these effects. */
-  #deferred: { readonly kept: object; readonly event: EventId | undefined }[];
+  #deferred: { readonly work: object; readonly event: EventId | undefined }[];
 
   constructor({ inbox, deferred }: Queues = { inbox: [], deferred: [] }) {
     this.#inbox = inbox.map(() => undefined);
-    this.#deferred = deferred.map((work) => ({ kept: work, event: undefined }));
+    this.#deferred = deferred.map((work) => ({ work, event: undefined }));
   }
 
   /** Notes that the replica has processed `event`. Returns the earlier event whose work it finishes, or undefined. */
-  note(event: EventId, timer: TimerKind | undefined, { inbox, deferred }: Queues): EventId | undefined {
+  recordEvent(event: EventId, timer: TimerKind | undefined, { inbox, deferred }: Queues): EventId | undefined {
     const finishedEvent = this.#finishedEventOf(timer);
     if (timer === undefined && inbox.length > this.#inbox.length) this.#inbox.push(event);
     while (this.#inbox.length > inbox.length) this.#inbox.shift();
@@ -29,8 +29,8 @@ export class DeferredWorkTracker {
     // After a pause the replica keeps new objects for the same effects, in the same order.
     const isSameLength = previous.length === deferred.length;
     this.#deferred = deferred.map((work, index) => {
-      const existing = previous.find((entry) => entry.kept === work) ?? (isSameLength ? previous[index] : undefined);
-      return { kept: work, event: existing === undefined ? startEvent : existing.event };
+      const existing = previous.find((entry) => entry.work === work) ?? (isSameLength ? previous[index] : undefined);
+      return { work, event: existing === undefined ? startEvent : existing.event };
     });
     return finishedEvent;
   }

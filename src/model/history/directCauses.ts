@@ -52,9 +52,9 @@ export class ChronicleIndex {
     for (const [index, event] of chronicle.events.entries()) {
       this.#events.set(event.id, event);
       this.#indexById.set(event.id, index);
-      if (event.who === undefined) continue;
-      const line = this.#lines.get(event.who);
-      if (line === undefined) this.#lines.set(event.who, [event]);
+      if (event.actor === undefined) continue;
+      const line = this.#lines.get(event.actor);
+      if (line === undefined) this.#lines.set(event.actor, [event]);
       else line.push(event);
     }
     for (const message of chronicle.messages) this.#messages.set(message.id, message);
@@ -62,7 +62,7 @@ export class ChronicleIndex {
 
   /** The ids of all replicas, except those removed before the chronicle begins. */
   get replicas(): readonly ReplicaId[] {
-    return this.chronicle.beginning.flatMap(({ replicaId, hasLeft }) => (hasLeft ? [] : [replicaId]));
+    return this.chronicle.initialStates.flatMap(({ replicaId, hasLeft }) => (hasLeft ? [] : [replicaId]));
   }
 
   event(id: EventId | undefined): ChronicleEvent | undefined {
@@ -94,21 +94,23 @@ export class ChronicleIndex {
 
   /** The last event of the same replica or client before `event`. */
   previous(event: ChronicleEvent): ChronicleEvent | undefined {
-    return event.who === undefined ? undefined : this.last(event.who, event, () => true);
+    return event.actor === undefined ? undefined : this.last(event.actor, event, () => true);
   }
 
   /** State of the event's replica right before `event`; undefined if it is not known. */
-  standingBefore(event: ChronicleEvent) {
-    if (event.who === undefined) return undefined;
-    const previousState = this.last(event.who, event, ({ standing }) => standing !== undefined)?.standing;
-    return previousState ?? this.chronicle.beginning.find(({ replicaId }) => replicaId === event.who)?.standing;
+  replicaStateBefore(event: ChronicleEvent) {
+    if (event.actor === undefined) return undefined;
+    const previousState = this.last(event.actor, event, ({ replicaState }) => replicaState !== undefined)?.replicaState;
+    return (
+      previousState ?? this.chronicle.initialStates.find(({ replicaId }) => replicaId === event.actor)?.replicaState
+    );
   }
 
   /** The message that `event` processed, even if the message had to wait in the replica first; else undefined. */
   received(event: ChronicleEvent | undefined): ChronicleMessage | undefined {
     const { trigger } = event ?? {};
-    if (trigger?.kind === "message") return this.message(trigger.flight);
-    const first = this.event(event?.continues);
+    if (trigger?.kind === "message") return this.message(trigger.messageId);
+    const first = this.event(event?.continuesEvent);
     return first === undefined || first === event ? undefined : this.received(first);
   }
 
@@ -153,8 +155,8 @@ export class ChronicleIndex {
   /** The last event up to and including `limit` in which `replica` stored `entry` in its log. */
   stored(replica: ReplicaId, entry: EntryPosition, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
     const matches = (event: ChronicleEvent) => {
-      const end = event.standing?.logEnd;
-      const previousLogEnd = this.standingBefore(event)?.logEnd;
+      const end = event.replicaState?.logEnd;
+      const previousLogEnd = this.replicaStateBefore(event)?.logEnd;
       if (end === undefined || previousLogEnd === undefined || end.logIndex < entry.logIndex) return false;
       if (previousLogEnd === end || (previousLogEnd.logIndex >= entry.logIndex && previousLogEnd.term === end.term))
         return false;
@@ -162,7 +164,7 @@ export class ChronicleIndex {
       if (appendRequest === undefined) return end.term === entry.term && previousLogEnd.logIndex < entry.logIndex;
       return appendRequest.entries.some(([term, index]) => term === entry.term && index === entry.logIndex);
     };
-    return typeof limit !== "number" && limit.who === replica && matches(limit)
+    return typeof limit !== "number" && limit.actor === replica && matches(limit)
       ? limit
       : this.last(replica, limit, matches);
   }
@@ -170,8 +172,8 @@ export class ChronicleIndex {
   /** The last event before `limit` in which `replica` learned that entries up to `index` are committed. */
   committed(replica: ReplicaId, index: number, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
     return this.last(replica, limit, (event) => {
-      const { commitIndex } = event.standing ?? { commitIndex: -1 };
-      const previousCommitIndex = this.standingBefore(event)?.commitIndex;
+      const { commitIndex } = event.replicaState ?? { commitIndex: -1 };
+      const previousCommitIndex = this.replicaStateBefore(event)?.commitIndex;
       return previousCommitIndex !== undefined && commitIndex >= index && previousCommitIndex < index;
     });
   }
@@ -182,15 +184,15 @@ export class ChronicleIndex {
  * before it; and the last earlier event of the same replica or client that reported a fact or changed its state.
  */
 export function causesOf(history: ChronicleIndex, event: ChronicleEvent): readonly EventId[] {
-  const causes: (EventId | undefined)[] = [history.message(flightOf(event))?.sentIn, event.continues];
+  const causes: (EventId | undefined)[] = [history.message(flightOf(event))?.sentIn, event.continuesEvent];
   if (event.trigger.kind === "timer") causes.push(findTimerOrigin(history, event)?.id);
   if (event.trigger.kind === "told") {
     causes.push(
       history.chronicle.events.findLast((candidate) => candidate.id < 0 && history.isBefore(candidate, event))?.id,
     );
   }
-  if (event.who !== undefined)
-    causes.push(history.last(event.who, event, (candidate) => isSignificant(history, candidate))?.id);
+  if (event.actor !== undefined)
+    causes.push(history.last(event.actor, event, (candidate) => isSignificant(history, candidate))?.id);
   return [
     ...new Set(causes.filter((id) => id !== undefined && history.event(id) !== undefined && id !== event.id)),
   ].flatMap((id) => (id === undefined ? [] : [id]));
@@ -201,28 +203,28 @@ export function isRestore(event: ChronicleEvent): boolean {
 }
 
 function flightOf({ trigger }: ChronicleEvent): number | undefined {
-  return trigger.kind === "message" ? trigger.flight : undefined;
+  return trigger.kind === "message" ? trigger.messageId : undefined;
 }
 
 /** True for an event that reported a fact or changed the state of its replica. */
 function isSignificant(history: ChronicleIndex, event: ChronicleEvent): boolean {
   if (event.id < 0 || event.facts.length > 0) return true;
-  return event.standing !== undefined && history.standingBefore(event) !== event.standing;
+  return event.replicaState !== undefined && history.replicaStateBefore(event) !== event.replicaState;
 }
 
 /** The event that set the timer which fired in `event`; undefined if it is not known. */
 export function findTimerOrigin(history: ChronicleIndex, event: ChronicleEvent): ChronicleEvent | undefined {
-  if (event.who === undefined || event.trigger.kind !== "timer") return undefined;
+  if (event.actor === undefined || event.trigger.kind !== "timer") return undefined;
   switch (event.trigger.timer) {
     case "election": {
-      const setAt = history.standingBefore(event)?.timerSetAt;
-      const restart = isReplica(event.who) ? history.lastFault(["restart", "wipe"], event.who, event) : undefined;
+      const setAt = history.replicaStateBefore(event)?.timerSetAt;
+      const restart = isReplica(event.actor) ? history.lastFault(["restart", "wipe"], event.actor, event) : undefined;
       if (restart !== undefined && isRestore(restart) && restart.at >= (setAt ?? 0)) return restart;
-      return history.last(event.who, event, ({ at }) => at === setAt);
+      return history.last(event.actor, event, ({ at }) => at === setAt);
     }
     case "heartbeat":
       return history.last(
-        event.who,
+        event.actor,
         event,
         (candidate) =>
           (candidate.trigger.kind === "timer" && candidate.trigger.timer === "heartbeat") ||

@@ -2,7 +2,7 @@
  * Runs one attempt at a class exercise and reads its metrics after each step. The phones, the page and the command line
  * share this code.
  */
-import { after, micros } from "../../base/units.ts";
+import { addTime, micros } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
 import { createExerciseGauge } from "../observers/lessons/lessonGauges.ts";
@@ -19,7 +19,7 @@ export function computeExerciseOutcome(
   onStep?: (state: ClusterState) => void,
 ): ExerciseOutcome {
   const { measures, from, step, steps } = sampling;
-  const instant = (stepCount: number) => after(from, micros(stepCount * step));
+  const instant = (stepCount: number) => addTime(from, micros(stepCount * step));
   const run = createRun(inputs, dataset, MINIMAL_MONITORING);
   const span = { from, to: instant(steps) };
   const gauges = measures.map(({ of }) => createExerciseGauge(run.state, of, span));

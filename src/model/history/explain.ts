@@ -47,10 +47,10 @@ class ExplanationBuilder {
     const isRepeated = event !== undefined && step.because === undefined && this.#explainedKeys.has(name);
     if (event !== undefined) this.#explainedKeys.add(name);
     const next = isRepeated || depth >= MAX_DEPTH ? [] : this.#reasons(step);
-    const because: Reason[] = [];
-    for (const reason of next) if (this.#steps < MAX_STEPS) because.push(this.explain(reason, depth + 1));
+    const causes: Reason[] = [];
+    for (const reason of next) if (this.#steps < MAX_STEPS) causes.push(this.explain(reason, depth + 1));
     const at = event !== undefined && claim.kind === "fact" ? claim.fact.at : event?.at;
-    return { claim, at, event: event?.id, flight: message?.id, because, isRepeated };
+    return { claim, at, event: event?.id, messageId: message?.id, causes, isRepeated };
   }
 
   #reasons({ claim, event, because }: ExplanationStep): readonly ExplanationStep[] {

@@ -1,8 +1,8 @@
 /** Steps that explain the controller's decisions, and the changes of role that follow from them. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
-import { between } from "../../base/units.ts";
+import { timeBetween } from "../../base/units.ts";
 import type { ControllerConfig } from "../protocol/controller/controller.ts";
 import type { ControllerStatement, InSyncRequest } from "../protocol/controller/controllerChronicle.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
@@ -15,8 +15,8 @@ import {
   explainStop,
   explainUnansweredPings,
   explainUnheard,
-  firstFound,
-  orEarlier,
+  firstNonEmpty,
+  orBeforeChronicle,
   spanBefore,
 } from "./explainLostContact.ts";
 import { type ExplanationStep, factStep } from "./explainSilence.ts";
@@ -24,7 +24,7 @@ import { type ExplanationStep, factStep } from "./explainSilence.ts";
 type Steps = readonly ExplanationStep[];
 
 export function controllerConfigOf(history: ChronicleIndex): ControllerConfig {
-  return present(history.chronicle.controller, "a chronicle with a controller").config;
+  return assertDefined(history.chronicle.controller, "a chronicle with a controller").config;
 }
 
 export function statementStep(
@@ -52,7 +52,7 @@ export function decisionSteps(
 }
 
 function appointmentSteps(history: ChronicleIndex, event: ChronicleEvent, term: number): Steps {
-  return orEarlier(
+  return orBeforeChronicle(
     history,
     decisionSteps(history, event, (fact) => fact.kind === "leaderAppointed" && fact.term === term),
   );
@@ -63,7 +63,7 @@ function lastAppointmentSteps(history: ChronicleIndex, event: ChronicleEvent): S
 }
 
 function declaredDownSteps(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
-  return orEarlier(
+  return orBeforeChronicle(
     history,
     decisionSteps(history, event, (fact) => fact.kind === "declaredDown" && fact.replicaId === replica),
   );
@@ -119,7 +119,7 @@ function appointmentReasons(history: ChronicleIndex, event: ChronicleEvent, fact
   return [
     ...vacancy,
     ...recoverySteps.filter((step) => step.event !== undefined && step.event.at >= vacantSince),
-    statementStep(fact.isUnclean ? { kind: "noneInSync" } : { kind: "bestInSync", who: fact.leader }),
+    statementStep(fact.isUnclean ? { kind: "noneInSync" } : { kind: "bestInSync", actor: fact.leader }),
   ];
 }
 
@@ -134,16 +134,16 @@ function declaredDownReasons(
     return message?.from === replicaId && message.content.kind === "ping";
   });
   const span = { since: lastContact?.at ?? history.chronicle.from, until: event.at };
-  const causes = firstFound(
+  const causes = firstNonEmpty(
     explainUnheard(history, replicaId, CONTROLLER, span),
     explainSlowness(history, replicaId, event.at),
   );
-  if (lastContact === undefined) return [...causes, ...orEarlier(history, [])];
+  if (lastContact === undefined) return [...causes, ...orBeforeChronicle(history, [])];
   const claim = {
     kind: "silence",
-    who: CONTROLLER,
+    actor: CONTROLLER,
     leader: replicaId,
-    lasted: between(lastContact.at, event.at),
+    duration: timeBetween(lastContact.at, event.at),
   } as const;
   return [
     {
@@ -174,13 +174,16 @@ function removalReasons(
     case "down":
       return declaredDownSteps(history, requestEvent, follower);
     case "leaving":
-      return [statementStep({ kind: "leaving", who: follower })];
+      return [statementStep({ kind: "leaving", actor: follower })];
     case "surplus":
       return [statementStep({ kind: "surplus" })];
     case "lagging": {
       const { maxLag } = controllerConfigOf(history);
-      const causes = orEarlier(history, explainLag(history, leader, follower, spanBefore(requestEvent, maxLag)));
-      return [statementStep({ kind: "lagged", who: follower, maxLag }, causes)];
+      const causes = orBeforeChronicle(
+        history,
+        explainLag(history, leader, follower, spanBefore(requestEvent, maxLag)),
+      );
+      return [statementStep({ kind: "lagged", actor: follower, maxLag }, causes)];
     }
   }
 }
@@ -189,8 +192,8 @@ function inSyncReasons(history: ChronicleIndex, event: ChronicleEvent, fact: Fac
   if (fact.cause === "emptyDisk")
     return fact.removed.map((replica) =>
       statementStep(
-        { kind: "newDisk", who: replica },
-        orEarlier(history, commandSteps(history, history.lastFault(["wipe", "corrupt"], replica, event))),
+        { kind: "newDisk", actor: replica },
+        orBeforeChronicle(history, commandSteps(history, history.lastFault(["wipe", "corrupt"], replica, event))),
       ),
     );
   // A controller that resumes processes its queued pings within the command, so the event may have no message.
@@ -201,29 +204,29 @@ function inSyncReasons(history: ChronicleIndex, event: ChronicleEvent, fact: Fac
       (version === undefined || candidate.inSyncRequest?.version === version) &&
       history.isBefore(candidate, event),
   );
-  const leader = requestEvent?.standing?.leader;
-  if (requestEvent?.inSyncRequest === undefined || leader === undefined) return orEarlier(history, []);
+  const leader = requestEvent?.replicaState?.leader;
+  if (requestEvent?.inSyncRequest === undefined || leader === undefined) return orBeforeChronicle(history, []);
   return [
     ...requestEvent.inSyncRequest.removals.map((removal) =>
       statementStep(
-        { kind: "askedToRemove", who: leader, follower: removal.follower },
+        { kind: "askedToRemove", actor: leader, follower: removal.follower },
         removalReasons(history, requestEvent, leader, removal),
         requestEvent,
       ),
     ),
-    ...fact.added.map((replica) => statementStep({ kind: "caughtUp", who: replica }, [], requestEvent)),
+    ...fact.added.map((replica) => statementStep({ kind: "caughtUp", actor: replica }, [], requestEvent)),
   ];
 }
 
 function leaseReasons(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
-  const lease = present(controllerConfigOf(history).lease, "the lease that has expired");
+  const lease = assertDefined(controllerConfigOf(history).lease, "the lease that has expired");
   const clock = history.lastFault(["clock"], replica, event);
   const command = factOf(clock, "commandDone")?.command;
   const causes = [
     ...explainUnansweredPings(history, replica, spanBefore(event, lease)),
     ...(command?.kind === "clock" && command.drift > 0 ? commandSteps(history, clock) : []),
   ];
-  return [statementStep({ kind: "leaseNotRenewed", who: replica, lease }, orEarlier(history, causes))];
+  return [statementStep({ kind: "leaseNotRenewed", actor: replica, lease }, orBeforeChronicle(history, causes))];
 }
 
 /** Empty unless, as of `event`, the leader `replica` leaves out `follower` without the controller's consent. */
@@ -238,8 +241,8 @@ export function explainDropping(
   const isChange = (candidate: ChronicleEvent): boolean => factOf(candidate, "waitsFor") !== undefined;
   const changed = isChange(event) ? event : history.last(replica, event, isChange);
   if (changed === undefined || !factOf(changed, "waitsFor")?.dropped?.includes(follower)) return [];
-  const causes = orEarlier(history, explainLag(history, replica, follower, spanBefore(changed, silence)));
-  return [statementStep({ kind: "droppedFollower", who: replica, follower, silence }, causes, changed)];
+  const causes = orBeforeChronicle(history, explainLag(history, replica, follower, spanBefore(changed, silence)));
+  return [statementStep({ kind: "droppedFollower", actor: replica, follower, silence }, causes, changed)];
 }
 
 /**
@@ -254,11 +257,15 @@ export function explainGivingUp(
 ): Steps {
   const removalCauses = explainDropping(history, event, replica, follower);
   if (removalCauses.length > 0) return removalCauses;
-  const notAwaited = history.last(replica, event, ({ standing }) => standing?.awaited?.includes(follower) === false);
+  const notAwaited = history.last(
+    replica,
+    event,
+    ({ replicaState }) => replicaState?.awaited?.includes(follower) === false,
+  );
   const removal = removalSteps(history, event, follower).filter(
     (step) => notAwaited === undefined || (step.event !== undefined && history.isBefore(notAwaited, step.event)),
   );
-  return firstFound(
+  return firstNonEmpty(
     removal,
     explainLag(history, replica, follower, spanBefore(event, controllerConfigOf(history).maxLag)),
   );
@@ -271,8 +278,8 @@ function awaitedReasons(
   { replicas }: FactOf<"waitsFor">,
 ): Steps {
   // A busy replica reports a change some time after making it.
-  const changed = history.event(event.continues) ?? event;
-  const previouslyAwaited = history.standingBefore(changed)?.awaited;
+  const changed = history.event(event.continuesEvent) ?? event;
+  const previouslyAwaited = history.replicaStateBefore(changed)?.awaited;
   if (factOf(event, "becameLeader") !== undefined || previouslyAwaited === undefined)
     return [factStep(history, event, "becameLeader")];
   const previous = history.last(
@@ -287,7 +294,7 @@ function awaitedReasons(
       .flatMap((id) => explainGivingUp(history, changed, replica, id)),
     ...replicas
       .filter((id) => !previouslyAwaited.includes(id))
-      .map((id) => statementStep({ kind: dropped.includes(id) ? "stillListed" : "joining", who: id })),
+      .map((id) => statementStep({ kind: dropped.includes(id) ? "stillListed" : "joining", actor: id })),
   ];
 }
 
@@ -296,9 +303,9 @@ function unknownLeaderReasons(history: ChronicleIndex, event: ChronicleEvent, re
   const steps = [
     lastFactStep(history, replica, event, "steppedDown"),
     ...commandSteps(history, history.lastFault(["restart", "wipe"], replica, event)),
-    ...appointmentSteps(history, event, event.standing?.term ?? 0),
+    ...appointmentSteps(history, event, event.replicaState?.term ?? 0),
   ].filter((step) => step.event !== undefined);
-  return orEarlier(history, steps.sort((a, b) => (a.event?.at ?? 0) - (b.event?.at ?? 0)).slice(-1));
+  return orBeforeChronicle(history, steps.sort((a, b) => (a.event?.at ?? 0) - (b.event?.at ?? 0)).slice(-1));
 }
 
 function replicaReasons(
@@ -345,7 +352,7 @@ export function controllerReasons(
     case "inSyncChanged":
       return inSyncReasons(history, event, fact);
     case "verdictBroken": {
-      if (fact.name === "LeaseSafety") return orEarlier(history, lastAppointmentSteps(history, event));
+      if (fact.name === "LeaseSafety") return orBeforeChronicle(history, lastAppointmentSteps(history, event));
       if (fact.name !== "AcknowledgedWritesKept" || factOf(event, "writeLost") !== undefined) return undefined;
       // A periodic check finds a write that only a deposed leader has, so `event` itself is unrelated.
       const unclean = decisionSteps(
@@ -353,7 +360,7 @@ export function controllerReasons(
         event,
         (candidate) => candidate.kind === "leaderAppointed" && candidate.isUnclean,
       );
-      return firstFound(orEarlier(history, unclean), lastAppointmentSteps(history, event));
+      return firstNonEmpty(orBeforeChronicle(history, unclean), lastAppointmentSteps(history, event));
     }
     default:
       return undefined;

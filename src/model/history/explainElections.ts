@@ -1,6 +1,6 @@
 /** Steps that explain elections: who began an election, who voted, why others failed, and why a leader stepped down. */
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
-import { between } from "../../base/units.ts";
+import { timeBetween } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf, findTimerOrigin, isRestore } from "./directCauses.ts";
 import {
@@ -85,7 +85,7 @@ export function electionReasons(
     );
     return [factStep(history, transferEvent, "transferStarted")];
   }
-  if ((history.event(event.continues ?? event.id) ?? event).trigger.kind === "told")
+  if ((history.event(event.continuesEvent ?? event.id) ?? event).trigger.kind === "told")
     return [factStep(history, history.lastFault(["timeOut"], replica, event), "commandDone")];
   if (event.trigger.kind !== "timer") {
     return [
@@ -95,13 +95,13 @@ export function electionReasons(
   }
   const first = firstFailedElection(history, event);
   if (first !== undefined) return [failedElectionsStep(history, event, first, replica)];
-  const previousState = history.standingBefore(event);
+  const previousState = history.replicaStateBefore(event);
   const timerEvent = findTimerOrigin(history, event);
   if (timerEvent !== undefined && isRestore(timerEvent)) {
     const claim = {
       kind: "silence",
-      who: replica,
-      lasted: between(timerEvent.at, event.at),
+      actor: replica,
+      duration: timeBetween(timerEvent.at, event.at),
       leader: undefined,
     } as const;
     return [{ claim, event: timerEvent, because: [factStep(history, timerEvent, "commandDone")] }];
@@ -113,7 +113,7 @@ export function electionReasons(
   if (since === 0) return [{ claim: { kind: "began" } } as const];
   const silenceSteps =
     leader === undefined || leader === replica ? [] : explainSilence(history, leader, replica, since, event.at);
-  const claim = { kind: "silence", who: replica, lasted: between(since, event.at), leader } as const;
+  const claim = { kind: "silence", actor: replica, duration: timeBetween(since, event.at), leader } as const;
   const last: readonly ExplanationStep[] =
     timerEvent === undefined
       ? [CAUSE_BEFORE_CHRONICLE]
@@ -154,7 +154,7 @@ function failedElectionsStep(
   });
   const claim = {
     kind: "failedElections",
-    who: replica,
+    actor: replica,
     from: factOf(first, "electionStarted")?.term ?? term,
     to: term,
   } as const;

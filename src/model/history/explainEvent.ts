@@ -15,15 +15,15 @@ import {
 import { explainDelayedCommit, explainNotAwaited } from "./explainInSyncWrites.ts";
 import { leaderlessAnswerReasons } from "./explainLeaderlessReads.ts";
 import {
-  copiedStep,
   explainLeaderlessLoss,
   explainMissingAck,
   explainReconnection,
   explainResurrection,
+  replicatedStep,
 } from "./explainLeaderlessWrites.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep, factStep } from "./explainSilence.ts";
 import { explainLostWrite, explainStaleAnswer, unansweredReasons } from "./explainWrites.ts";
-import { confirmingEvent, knownCopies, senderStep, toExplanationStep } from "./explanationSteps.ts";
+import { confirmingEvent, listCommitHolders, senderStep, toExplanationStep } from "./explanationSteps.ts";
 import { isLeaderlessChronicle } from "./leaderlessItemHistory.ts";
 
 /** The direct reasons for `claim`, a statement about `event`, as steps of an explanation. */
@@ -40,13 +40,13 @@ export function findDirectReasons(
       );
     case "committed":
       return [
-        ...commitReasons(history, event, claim.who, claim.index),
-        ...explainNotAwaited(history, event, claim.who),
+        ...commitReasons(history, event, claim.actor, claim.index),
+        ...explainNotAwaited(history, event, claim.actor),
       ];
     case "stored":
       return storeReasons(history, event);
     case "beats":
-      return [leaderStep(history, claim.who, claim.term, event)];
+      return [leaderStep(history, claim.actor, claim.term, event)];
     case "arrived":
     case "sent": {
       const sender = history.event(claim.message.sentIn);
@@ -63,29 +63,29 @@ function commitReasons(
   replica: ReplicaId,
   index: number,
 ): readonly ExplanationStep[] {
-  if (event.standing?.role !== "leader") {
+  if (event.replicaState?.role !== "leader") {
     const from = history.received(event)?.from;
     const leaderCommit = from !== undefined && isReplica(from) ? history.committed(from, index, event) : undefined;
     return [leaderCommit === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(history, leaderCommit)];
   }
-  return knownCopies(history, event, replica, index).flatMap((id): ExplanationStep[] => {
+  return listCommitHolders(history, event, replica, index).flatMap((id): ExplanationStep[] => {
     const sender = history.event(
       history.received(confirmingEvent(history, event, replica, id, index) ?? event)?.sentIn,
     );
-    const version = event.standing?.logEnd;
+    const version = event.replicaState?.logEnd;
     const entry = entryAt(history, event, replica, index) ?? version;
     const stored = entry === undefined ? undefined : history.stored(id, entry, sender ?? event);
     if (entry === undefined || (stored === undefined && id === replica)) return [];
     if (stored === undefined) return [CAUSE_BEFORE_CHRONICLE];
-    const claim = { kind: "stored", who: id, version: entry } as const;
+    const claim = { kind: "stored", actor: id, version: entry } as const;
     return [{ claim, event: stored, message: history.received(stored) }];
   });
 }
 
 /** Version of the log entry that `replica` had at `index` when that entry was the last one; undefined if not known. */
 function entryAt(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId, index: number) {
-  const appendEvent = history.last(replica, event, ({ standing }) => standing?.logEnd.logIndex === index);
-  return appendEvent?.standing?.logEnd;
+  const appendEvent = history.last(replica, event, ({ replicaState }) => replicaState?.logEnd.logIndex === index);
+  return appendEvent?.replicaState?.logEnd;
 }
 
 function storeReasons(history: ChronicleIndex, event: ChronicleEvent): readonly ExplanationStep[] {
@@ -97,14 +97,14 @@ function storeReasons(history: ChronicleIndex, event: ChronicleEvent): readonly 
   const entry = contentOf(message, "appendEntries")?.entries.at(-1);
   const from = message?.from;
   if (entry === undefined || from === undefined || !isReplica(from)) return [];
-  const version = event.standing?.logEnd;
+  const version = event.replicaState?.logEnd;
   const sender = history.event(message?.sentIn);
   const stored = history.stored(from, { term: entry[0], logIndex: entry[1] }, sender ?? event);
   const first = sender !== undefined && history.received(sender)?.content.kind === "writeRequest" ? sender : stored;
   if (first === undefined || version === undefined) return [CAUSE_BEFORE_CHRONICLE];
   return first.facts.length > 0
     ? [toExplanationStep(history, first)]
-    : [{ claim: { kind: "stored", who: from, version }, event: first, message: history.received(first) }];
+    : [{ claim: { kind: "stored", actor: from, version }, event: first, message: history.received(first) }];
 }
 
 function replicaReasons(
@@ -146,16 +146,16 @@ function replicaReasons(
     case "leaderHeard":
       return [leaderStep(history, fact.leader, fact.term, event)];
     case "rolledBack": {
-      const leader = event.standing?.leader;
-      const term = event.standing?.term ?? fact.term;
-      const previousLogEnd = history.standingBefore(event)?.logEnd;
+      const leader = event.replicaState?.leader;
+      const term = event.replicaState?.term ?? fact.term;
+      const previousLogEnd = history.replicaStateBefore(event)?.logEnd;
       const stored = previousLogEnd === undefined ? undefined : history.stored(replica, previousLogEnd, event);
       const localSteps: readonly ExplanationStep[] =
         stored === undefined || previousLogEnd === undefined
           ? []
           : [
               {
-                claim: { kind: "stored", who: replica, version: previousLogEnd },
+                claim: { kind: "stored", actor: replica, version: previousLogEnd },
                 event: stored,
                 message: history.received(stored),
               },
@@ -221,16 +221,16 @@ function clientReasons(
 ): readonly ExplanationStep[] {
   switch (fact.kind) {
     case "writeAcknowledged": {
-      if (isLeaderlessChronicle(history)) return [copiedStep(history, event, fact.operation.id, fact.version)];
+      if (isLeaderlessChronicle(history)) return [replicatedStep(history, event, fact.operation.id, fact.version)];
       const leader = history.received(event)?.from;
       if (leader === undefined || !isReplica(leader)) return [CAUSE_BEFORE_CHRONICLE];
       const committed = history.committed(leader, fact.version.logIndex, event);
       if (committed === undefined) return [CAUSE_BEFORE_CHRONICLE];
       const index = fact.version.logIndex;
-      const holders = knownCopies(history, committed, leader, index);
+      const holders = listCommitHolders(history, committed, leader, index);
       return [
         ...explainDelayedCommit(history, committed, leader, fact.version),
-        { claim: { kind: "committed", who: leader, index, copies: holders }, event: committed },
+        { claim: { kind: "committed", actor: leader, index, storedOn: holders }, event: committed },
       ];
     }
     case "writeUnknown":
@@ -270,8 +270,8 @@ function factReasons(
   { source, fact, at }: ClusterEvent,
 ): readonly ExplanationStep[] {
   if (source === "client") return clientReasons(history, event, fact);
-  if (source === "replica" && event.who !== undefined && isReplica(event.who)) {
-    return replicaReasons(history, event, event.who, fact);
+  if (source === "replica" && event.actor !== undefined && isReplica(event.actor)) {
+    return replicaReasons(history, event, event.actor, fact);
   }
   const hasLeader = !isLeaderlessChronicle(history);
   if (fact.kind === "writeLost")

@@ -1,6 +1,6 @@
 /** Steps that explain whom a write waited for in a cluster with a controller, and which appointment lost it. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { between } from "../../base/units.ts";
+import { timeBetween } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import { type ChronicleIndex, contentOf, factOf } from "./directCauses.ts";
@@ -11,7 +11,7 @@ import {
   removalSteps,
   statementStep,
 } from "./explainController.ts";
-import { explainLag, explainUnansweredPings, orEarlier } from "./explainLostContact.ts";
+import { explainLag, explainUnansweredPings, orBeforeChronicle } from "./explainLostContact.ts";
 import { type ExplanationStep, factStep } from "./explainSilence.ts";
 import { confirmingEvent } from "./explanationSteps.ts";
 
@@ -19,9 +19,9 @@ type Steps = readonly ExplanationStep[];
 
 /** The replicas that `leader` committed without in `event`, and how they came to be outside the in-sync set. */
 export function explainNotAwaited(history: ChronicleIndex, event: ChronicleEvent, leader: ReplicaId): Steps {
-  const awaitedIds = event.standing?.awaited;
+  const awaitedIds = event.replicaState?.awaited;
   if (awaitedIds === undefined) return [];
-  const followers = history.chronicle.beginning.flatMap(({ replicaId, hasLeft, joinsAt = 0 }) =>
+  const followers = history.chronicle.initialStates.flatMap(({ replicaId, hasLeft, joinsAt = 0 }) =>
     hasLeft || joinsAt > event.at || awaitedIds.includes(replicaId) ? [] : [replicaId],
   );
   if (followers.length === 0) return [];
@@ -35,7 +35,7 @@ export function explainNotAwaited(history: ChronicleIndex, event: ChronicleEvent
   const causes = changed === undefined ? [] : outOfSyncIds.flatMap((id) => removalSteps(history, changed, id));
   return [
     ...removalCauses,
-    statementStep({ kind: "notAwaited", who: leader, followers: outOfSyncIds }, orEarlier(history, causes)),
+    statementStep({ kind: "notAwaited", actor: leader, followers: outOfSyncIds }, orBeforeChronicle(history, causes)),
   ];
 }
 
@@ -46,10 +46,10 @@ export function explainDelayedCommit(
   leader: ReplicaId,
   version: Version,
 ): Steps {
-  if (committed.standing?.awaited === undefined) return [];
+  if (committed.replicaState?.awaited === undefined) return [];
   const stored = history.stored(leader, version, committed);
-  if (stored === undefined) return orEarlier(history, []);
-  const followers = stored.standing?.awaited?.filter((id) => id !== leader) ?? [];
+  if (stored === undefined) return orBeforeChronicle(history, []);
+  const followers = stored.replicaState?.awaited?.filter((id) => id !== leader) ?? [];
   return followers.flatMap((follower): Steps => {
     const isConfirmation = (event: ChronicleEvent) => {
       const message = history.received(event);
@@ -58,12 +58,12 @@ export function explainDelayedCommit(
     };
     const endEvent = history.chronicle.events.find(
       (event) =>
-        event.who === leader &&
+        event.actor === leader &&
         history.isBefore(stored, event) &&
-        (isConfirmation(event) || event.standing?.awaited?.includes(follower) === false),
+        (isConfirmation(event) || event.replicaState?.awaited?.includes(follower) === false),
     );
     if (endEvent === undefined) return [];
-    const wait = { kind: "waited", who: leader, follower, lasted: between(stored.at, endEvent.at) } as const;
+    const wait = { kind: "waited", actor: leader, follower, duration: timeBetween(stored.at, endEvent.at) } as const;
     if (!isConfirmation(endEvent))
       return [
         statementStep({ ...wait, outcome: "gaveUp" }, explainGivingUp(history, endEvent, leader, follower), endEvent),
@@ -81,16 +81,20 @@ function explainKeptFollower(
   last: ChronicleEvent,
 ): ExplanationStep {
   const { minInSync, maxLag } = controllerConfigOf(history);
-  if (last.standing?.isChangingInSync) {
+  if (last.replicaState?.isChangingInSync) {
     const requestEvent = history.last(leader, event, ({ inSyncRequest }) => inSyncRequest !== undefined);
     const causes = explainUnansweredPings(history, leader, {
       since: requestEvent?.at ?? history.chronicle.from,
       until: event.at,
     });
-    return statementStep({ kind: "requestUnanswered", who: leader }, orEarlier(history, causes), requestEvent);
+    return statementStep(
+      { kind: "requestUnanswered", actor: leader },
+      orBeforeChronicle(history, causes),
+      requestEvent,
+    );
   }
-  const isAtMinimum = (last.standing?.awaited?.length ?? 0) <= minInSync;
-  return statementStep(isAtMinimum ? { kind: "atMinimum" } : { kind: "removalNotDue", who: leader, maxLag });
+  const isAtMinimum = (last.replicaState?.awaited?.length ?? 0) <= minInSync;
+  return statementStep(isAtMinimum ? { kind: "atMinimum" } : { kind: "removalNotDue", actor: leader, maxLag });
 }
 
 /** Why the write that `leader` received in `receiveEvent` is still unacknowledged in `event`. */
@@ -106,16 +110,16 @@ export function explainPendingWrite(
     (candidate) => candidate.at >= receiveEvent.at && factOf(candidate, "steppedDown") !== undefined,
   );
   if (stepDownEvent !== undefined) return [factStep(history, stepDownEvent, "steppedDown")];
-  const last = history.last(leader, event, ({ standing }) => standing !== undefined) ?? receiveEvent;
-  const index = receiveEvent.standing?.logEnd.logIndex ?? 0;
-  const missing = (last.standing?.awaited ?? []).filter(
+  const last = history.last(leader, event, ({ replicaState }) => replicaState !== undefined) ?? receiveEvent;
+  const index = receiveEvent.replicaState?.logEnd.logIndex ?? 0;
+  const missing = (last.replicaState?.awaited ?? []).filter(
     (id) => id !== leader && confirmingEvent(history, last, leader, id, index) === undefined,
   );
   if (missing.length === 0) return [];
   const waitSteps = missing.map((follower) =>
     statementStep(
-      { kind: "waited", who: leader, follower, lasted: between(receiveEvent.at, event.at), outcome: "waiting" },
-      orEarlier(history, explainLag(history, leader, follower, { since: receiveEvent.at, until: event.at })),
+      { kind: "waited", actor: leader, follower, duration: timeBetween(receiveEvent.at, event.at), outcome: "waiting" },
+      orBeforeChronicle(history, explainLag(history, leader, follower, { since: receiveEvent.at, until: event.at })),
     ),
   );
   return [...waitSteps, explainKeptFollower(history, event, leader, last)];

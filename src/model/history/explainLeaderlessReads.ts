@@ -17,9 +17,9 @@ interface Answer {
   readonly event: ChronicleEvent;
   readonly cluster: ClusterConfig;
   /** Replicas whose answers counted towards the quorum, in the order in which they answered. */
-  readonly who: readonly ReplicaId[];
+  readonly responders: readonly ReplicaId[];
   /** The event in which the client sent the read. */
-  readonly asked: ChronicleEvent;
+  readonly requestEvent: ChronicleEvent;
 }
 
 /** The coordinator's number for the operation of a message of this kind; undefined for other messages. */
@@ -34,17 +34,17 @@ function reconstructAnswer(
   { requestId, question }: FactOf<"answered">,
 ): Answer | undefined {
   const event = history.event(history.received(receiveEvent)?.sentIn);
-  const { who: coordinator, peerEffects } = event ?? {};
-  if (event === undefined || peerEffects === undefined || coordinator === undefined || !isReplica(coordinator))
+  const { actor: coordinator, leaderlessEffects } = event ?? {};
+  if (event === undefined || leaderlessEffects === undefined || coordinator === undefined || !isReplica(coordinator))
     return undefined;
-  const { cluster } = peerEffects;
+  const { cluster } = leaderlessEffects;
   const request = history.chronicle.messages.findLast(
     (message) => message.to === coordinator && contentOf(message, "readRequest")?.requestId === requestId,
   );
   const [requestEvent, startEventId] = [history.event(request?.sentIn), request?.arrivedIn];
   if (requestEvent === undefined || startEventId === undefined) return undefined;
   const isBegun = (id: number | undefined) =>
-    id !== undefined && (id === startEventId || history.event(id)?.continues === startEventId);
+    id !== undefined && (id === startEventId || history.event(id)?.continuesEvent === startEventId);
   const [kind, reply] =
     question === "get" ? (["askVersions", "heldVersions"] as const) : (["askNearest", "heldNearest"] as const);
   const operation = history.chronicle.messages
@@ -56,15 +56,17 @@ function reconstructAnswer(
     const arrivalEvent = history.event(message.arrivedIn);
     const isReply = message.to === coordinator && operationOf(message, reply) === operation && operation !== undefined;
     return isReply && arrivalEvent !== undefined && !history.isBefore(event, arrivalEvent)
-      ? [{ arrived: arrivalEvent, from: message.from }]
+      ? [{ arrivalEvent, from: message.from }]
       : [];
   });
-  const responders = replies.sort((a, b) => (history.isBefore(a.arrived, b.arrived) ? -1 : 1)).map(({ from }) => from);
+  const responders = replies
+    .sort((a, b) => (history.isBefore(a.arrivalEvent, b.arrivalEvent) ? -1 : 1))
+    .map(({ from }) => from);
   const quorumReplicas = quorumReplicasFor(cluster, coordinator);
   const countedReplicas = [coordinator, ...responders].filter(
     (address: Address): address is ReplicaId => isReplica(address) && quorumReplicas.includes(address),
   );
-  return { event, cluster, who: [...new Set(countedReplicas)].slice(0, cluster.readQuorum), asked: requestEvent };
+  return { event, cluster, responders: [...new Set(countedReplicas)].slice(0, cluster.readQuorum), requestEvent };
 }
 
 /** A write that an answer should have shown, but did not. */
@@ -73,7 +75,7 @@ interface MissedVersion {
   /** True if the client had read the write before: the answer then goes back in time. */
   readonly wasRead: boolean;
   /** Replica that coordinated the write, or that had answered the client with it. */
-  readonly by: ReplicaId | undefined;
+  readonly sourceReplica: ReplicaId | undefined;
 }
 
 /**
@@ -83,44 +85,47 @@ interface MissedVersion {
 function findMissedVersion(
   item: ItemHistory,
   client: Address | undefined,
-  { asked }: Answer,
+  { requestEvent }: Answer,
   returnedVersion: Version,
 ): MissedVersion | undefined {
-  const { past, id } = item;
+  const { history, id } = item;
   const startTimeOf = (version: Version) => {
-    const requestId = item.taking(version)?.took.requestId;
-    return past.chronicle.messages.find((message) => contentOf(message, "writeRequest")?.requestId === requestId)
+    const requestId = item.findAcceptedWrite(version)?.write.requestId;
+    return history.chronicle.messages.find((message) => contentOf(message, "writeRequest")?.requestId === requestId)
       ?.sentAt;
   };
-  const shownIn = item.taking(returnedVersion);
+  const shownIn = item.findAcceptedWrite(returnedVersion);
   const acknowledgedAt =
-    shownIn === undefined ? -1 : (item.acknowledged(returnedVersion, asked.at)?.at ?? Number.POSITIVE_INFINITY);
+    shownIn === undefined ? -1 : (item.acknowledged(returnedVersion, requestEvent.at)?.at ?? Number.POSITIVE_INFINITY);
   const isAfter = (version: Version) =>
     !isSameWrite(version, returnedVersion) && (startTimeOf(version) ?? -1) > acknowledgedAt;
-  const acknowledged = item.takings.filter(({ took }) => item.acknowledged(took.version, asked.at) !== undefined);
-  const last = acknowledged.findLast(({ took }) => isAfter(took.version));
+  const acknowledged = item.acceptedWrites.filter(
+    ({ write }) => item.acknowledged(write.version, requestEvent.at) !== undefined,
+  );
+  const last = acknowledged.findLast(({ write }) => isAfter(write.version));
   if (last !== undefined) {
-    const { version } = last.took;
-    return { version, wasRead: false, by: version.stamp?.coordinator };
+    const { version } = last.write;
+    return { version, wasRead: false, sourceReplica: version.stamp?.coordinator };
   }
   // A client may have read the write before its writer hears that it is acknowledged.
   const isOwnRead = (event: ChronicleEvent) => {
     const answerFact = factOf(event, "answered");
-    const question = past.chronicle.messages.find(
+    const question = history.chronicle.messages.find(
       (message) => contentOf(message, "readRequest")?.requestId === answerFact?.requestId,
     );
-    const { trigger } = past.event(question?.sentIn) ?? {};
+    const { trigger } = history.event(question?.sentIn) ?? {};
     return answerFact?.question === "get" && trigger?.kind === "ask" && trigger.id === id;
   };
-  const previousRead = client === undefined ? undefined : factOf(past.last(client, asked, isOwnRead), "answered");
+  const previousRead =
+    client === undefined ? undefined : factOf(history.last(client, requestEvent, isOwnRead), "answered");
   const previousVersion = previousRead?.appliedTo;
   const previousWrite =
     previousVersion === undefined || isSameWrite(previousVersion, returnedVersion)
       ? undefined
-      : item.taking(previousVersion);
+      : item.findAcceptedWrite(previousVersion);
   if (previousVersion === undefined || previousWrite === undefined) return undefined;
-  const isLater = shownIn === undefined || past.isBefore(shownIn.event, previousWrite.event);
-  return isLater ? { version: previousVersion, wasRead: true, by: previousRead?.by } : undefined;
+  const isLater = shownIn === undefined || history.isBefore(shownIn.event, previousWrite.event);
+  return isLater ? { version: previousVersion, wasRead: true, sourceReplica: previousRead?.by } : undefined;
 }
 
 function readReasons(
@@ -129,31 +134,32 @@ function readReasons(
   answer: Answer,
   returnedVersion: Version,
 ): readonly ExplanationStep[] {
-  const { event, who, cluster, asked } = answer;
-  const quorumStep: ExplanationStep = { claim: { kind: "counted", who, question: "get" }, event, because: [] };
-  if (asked.trigger.kind !== "ask") return [quorumStep];
-  const item = new ItemHistory(history, asked.trigger.id);
-  const missedVersion = findMissedVersion(item, receiveEvent.who, answer, returnedVersion);
+  const { event, responders: who, cluster, requestEvent } = answer;
+  const quorumStep: ExplanationStep = { claim: { kind: "counted", actor: who, question: "get" }, event, because: [] };
+  if (requestEvent.trigger.kind !== "ask") return [quorumStep];
+  const item = new ItemHistory(history, requestEvent.trigger.id);
+  const missedVersion = findMissedVersion(item, receiveEvent.actor, answer, returnedVersion);
   if (missedVersion === undefined) return [quorumStep];
-  const { version, wasRead, by } = missedVersion;
-  const lackingReplicas = who.filter((id) => !includesVersion(item.held(id, event) ?? [], version));
+  const { version, wasRead, sourceReplica } = missedVersion;
+  const lackingReplicas = who.filter((id) => !includesVersion(item.versionsOn(id, event) ?? [], version));
   const holders = item.holders(version, event);
-  const writeQuorum = item.taking(version)?.event.peerEffects?.cluster.writeQuorum ?? cluster.writeQuorum;
-  const remedies = readRemedies(cluster, who[0], { by, wasRead, copies: writeQuorum });
+  const writeQuorum =
+    item.findAcceptedWrite(version)?.event.leaderlessEffects?.cluster.writeQuorum ?? cluster.writeQuorum;
+  const remedies = readRemedies(cluster, who[0], { sourceReplica, wasRead, writeQuorum });
   const reasons = lackingReplicas.map((id) => explainMissingVersion(item, id, version, event.at));
   const clocks = reasons.find((steps) => steps.some(({ claim }) => claim.kind === "outstamped"));
   if (clocks !== undefined) return [quorumStep, ...clocks];
-  const claim = { kind: "missedBy", id: item.id, who: lackingReplicas, holders, wasRead } as const;
+  const claim = { kind: "missedBy", id: item.id, actor: lackingReplicas, holders, wasRead } as const;
   return [quorumStep, { claim, event, because: reasons.flat() }, ...remedyStep(remedies)];
 }
 
-function searchReasons({ event, who, cluster }: Answer): readonly ExplanationStep[] {
+function searchReasons({ event, responders: who, cluster }: Answer): readonly ExplanationStep[] {
   const { confirmNeighbours } = leaderlessConfigOf(cluster);
-  const models = event.peerEffects?.models;
+  const models = event.leaderlessEffects?.models;
   return [
-    { claim: { kind: "counted", who, question: "search" }, event, because: [] },
+    { claim: { kind: "counted", actor: who, question: "search" }, event, because: [] },
     ...(confirmNeighbours ? [] : [{ claim: { kind: "unconfirmed" }, because: [] } as const]),
-    ...(models === undefined || models.others === 0
+    ...(models === undefined || models.otherModelCount === 0
       ? []
       : [{ claim: { kind: "modelsMixed", models }, event, because: [] } as const]),
   ];

@@ -3,7 +3,7 @@
  * settings that would have prevented it (`leaderlessRemedies.ts`).
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, type Micros, micros, millis } from "../../base/units.ts";
+import { addTime, type Micros, micros, millis } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
@@ -33,17 +33,17 @@ function stampedStep(
 ): ExplanationStep {
   const { stamp } = version;
   if (stamp === undefined || write === undefined) return CAUSE_BEFORE_CHRONICLE;
-  const { event, took } = write;
+  const { event, write: took } = write;
   const { coordinator: replica } = stamp;
   const { clockAhead } = took;
-  const claim = { kind: "stamped", which, who: replica, takenAt: event.at, stamp: stamp.at, clockAhead } as const;
+  const claim = { kind: "stamped", which, actor: replica, takenAt: event.at, stamp: stamp.at, clockAhead } as const;
   if (clockAhead === 0) return { claim, event, because: [] };
   const clockEvent = history.lastFault(["clock"], replica, event);
   return { claim, event, because: [factStep(history, clockEvent, "commandDone")] };
 }
 
 /** True if a write's stamp differs from the true time by over 1 ms, because the clock of some coordinator was wrong. */
-function hasSkewedStamp({ event, took: { version } }: AcceptedWrite): boolean {
+function hasSkewedStamp({ event, write: { version } }: AcceptedWrite): boolean {
   return Math.abs((version.stamp?.at ?? event.at) - event.at) > millis(1);
 }
 
@@ -54,11 +54,11 @@ function explainStampInversion(
   rivalVersion: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
-  const { past, id } = item;
-  const [newerWrite, olderWrite] = [item.taking(version), item.taking(rivalVersion)];
+  const { history, id } = item;
+  const [newerWrite, olderWrite] = [item.findAcceptedWrite(version), item.findAcceptedWrite(rivalVersion)];
   const holders = item.holders(rivalVersion, at);
-  const cluster = newerWrite?.event.peerEffects?.cluster;
-  const writeQuorum = olderWrite?.event.peerEffects?.cluster.writeQuorum;
+  const cluster = newerWrite?.event.leaderlessEffects?.cluster;
+  const writeQuorum = olderWrite?.event.leaderlessEffects?.cluster.writeQuorum;
   const isWrong = [newerWrite, olderWrite].some((write) => write !== undefined && hasSkewedStamp(write));
   const remedies =
     cluster === undefined || writeQuorum === undefined
@@ -66,8 +66,8 @@ function explainStampInversion(
       : stampRemedies(cluster, version.stamp?.coordinator, writeQuorum, isWrong);
   return [
     { claim: { kind: "outstamped", id, where: holders }, event: newerWrite?.event, because: [] },
-    stampedStep(past, "older", rivalVersion, olderWrite),
-    stampedStep(past, "newer", version, newerWrite),
+    stampedStep(history, "older", rivalVersion, olderWrite),
+    stampedStep(history, "newer", version, newerWrite),
     ...remedyStep(remedies),
   ];
 }
@@ -80,7 +80,7 @@ function diskLostStep(history: ChronicleIndex, replica: ReplicaId, at: Micros): 
   const cause = kind === "wipe" ? "wiped" : kind === "corrupt" ? "damaged" : "crashed";
   return [
     {
-      claim: { kind: "diskLost", who: replica, how: cause },
+      claim: { kind: "diskLost", actor: replica, cause },
       event: last,
       because: [factStep(history, last, "commandDone")],
     },
@@ -89,41 +89,46 @@ function diskLostStep(history: ChronicleIndex, replica: ReplicaId, at: Micros): 
 
 /** The messages that carried `version` of the item `id` to a replica. */
 function messagesCarrying(history: ChronicleIndex, id: string, version: Version): readonly ChronicleMessage[] {
-  return history.chronicle.messages.filter(({ carries = [] }) =>
-    carries.some(([item, carriedVersion]) => item === id && isSameWrite(carriedVersion, version)),
+  return history.chronicle.messages.filter(({ carriedVersions = [] }) =>
+    carriedVersions.some(([item, carriedVersion]) => item === id && isSameWrite(carriedVersion, version)),
   );
 }
 
 /** A step for the lost messages that carried a write, with their causes; empty if none were lost. */
 function copiesLostStep(
-  { past, id }: ItemHistory,
-  { event, took }: AcceptedWrite,
+  { history, id }: ItemHistory,
+  { event, write }: AcceptedWrite,
   at: Micros,
 ): readonly ExplanationStep[] {
-  const from = took.version.stamp?.coordinator;
-  const lostMessages = messagesCarrying(past, id, took.version).filter(
+  const from = write.version.stamp?.coordinator;
+  const lostMessages = messagesCarrying(history, id, write.version).filter(
     (message) => message.lost !== undefined && message.from === from && message.sentAt <= at,
   );
   const message = lostMessages.at(-1);
   if (from === undefined || message === undefined) return [];
-  const to = past.replicas.filter((replica) => lostMessages.some((lostMessage) => lostMessage.to === replica));
+  const to = history.replicas.filter((replica) => lostMessages.some((lostMessage) => lostMessage.to === replica));
   return [
-    { claim: { kind: "copiesLost", from, to }, event, message, because: explainMessageLosses(past, lostMessages, to) },
+    {
+      claim: { kind: "copiesLost", from, to },
+      event,
+      message,
+      because: explainMessageLosses(history, lostMessages, to),
+    },
   ];
 }
 
 /** A step that names the replicas with an acknowledged write on disk. Its client was told so in `acknowledgedIn`. */
-export function copiedStep(
+export function replicatedStep(
   history: ChronicleIndex,
   acknowledgedIn: ChronicleEvent | undefined,
   id: string,
   version: Version,
 ): ExplanationStep {
   const answer = history.event(history.received(acknowledgedIn)?.sentIn);
-  if (answer?.peerEffects === undefined) return CAUSE_BEFORE_CHRONICLE;
+  if (answer?.leaderlessEffects === undefined) return CAUSE_BEFORE_CHRONICLE;
   const holders = new ItemHistory(history, id).holders(version, answer);
   return {
-    claim: { kind: "copied", who: holders, needed: answer.peerEffects.cluster.writeQuorum },
+    claim: { kind: "copied", actor: holders, needed: answer.leaderlessEffects.cluster.writeQuorum },
     event: answer,
     because: [],
   };
@@ -137,21 +142,21 @@ export function explainLeaderlessLoss(
 ): readonly ExplanationStep[] {
   const { id, version } = fact;
   const item = new ItemHistory(history, id);
-  const write = item.taking(version);
+  const write = item.findAcceptedWrite(version);
   if (write === undefined) return [CAUSE_BEFORE_CHRONICLE];
   // A write from before the chronicle is known only from the fact of the loss. A chronicle that begins earlier explains
   // it.
-  const earlierVersion = fact.to !== undefined && item.taking(fact.to) === undefined ? fact.to : undefined;
-  const rivalVersion = item.rivalOf(version, event.at) ?? earlierVersion;
+  const earlierVersion = fact.to !== undefined && item.findAcceptedWrite(fact.to) === undefined ? fact.to : undefined;
+  const rivalVersion = item.findOlderWinner(version, event.at) ?? earlierVersion;
   if (rivalVersion !== undefined) return explainStampInversion(item, version, rivalVersion, event.at);
   if (item.isForgotten(version, event.at)) return explainResurrection(history, event, id);
   const acknowledgedIn = item.acknowledged(version, event.at);
   const formerHolders = item.onceHeldBy(version, event.at);
   const diskLossSteps = formerHolders.flatMap((replica) => diskLostStep(history, replica, event.at));
-  const { cluster } = write.event.peerEffects ?? {};
+  const { cluster } = write.event.leaderlessEffects ?? {};
   const coordinator = version.stamp?.coordinator;
   return [
-    copiedStep(history, acknowledgedIn, id, version),
+    replicatedStep(history, acknowledgedIn, id, version),
     ...copiesLostStep(item, write, event.at),
     ...diskLossSteps,
     ...remedyStep(
@@ -162,13 +167,13 @@ export function explainLeaderlessLoss(
 
 /** The event in which a deleted item first came back to a disk, from a replica that still had it; else undefined. */
 function findResurrection(history: ChronicleIndex, event: ChronicleEvent, id: string): ChronicleEvent | undefined {
-  const hasChange = ({ peerEffects }: ChronicleEvent, matches: (change: VersionChange) => boolean) =>
-    peerEffects?.changed.some((change) => change.id === id && matches(change)) === true;
+  const hasChange = ({ leaderlessEffects }: ChronicleEvent, matches: (change: VersionChange) => boolean) =>
+    leaderlessEffects?.changed.some((change) => change.id === id && matches(change)) === true;
   const restoresItem = (candidate: ChronicleEvent) =>
-    candidate.who !== undefined &&
-    history.received(candidate)?.carries !== undefined &&
+    candidate.actor !== undefined &&
+    history.received(candidate)?.carriedVersions !== undefined &&
     hasChange(candidate, ({ before, after: versions }) => before.length === 0 && versions.length > 0) &&
-    history.last(candidate.who, candidate, (earlierEvent) =>
+    history.last(candidate.actor, candidate, (earlierEvent) =>
       hasChange(earlierEvent, ({ after: versions }) => versions.length === 0),
     ) !== undefined;
   let restoreEvent = history.chronicle.events.findLast(
@@ -193,14 +198,14 @@ export function explainResurrection(
   const message = history.received(restoreEvent);
   // If no message brought the item, a replica still had it when it was started again.
   const source = message?.from ?? commandTargetOf(history.lastCommand(["restart", "wipe"], event.at, () => true));
-  const { peerEffects } =
-    restoreEvent ?? history.chronicle.events.findLast((candidate) => candidate.peerEffects !== undefined) ?? {};
-  if (source === undefined || peerEffects === undefined) return [CAUSE_BEFORE_CHRONICLE];
-  const { tombstoneGrace: remembered } = leaderlessConfigOf(peerEffects.cluster);
+  const { leaderlessEffects } =
+    restoreEvent ?? history.chronicle.events.findLast((candidate) => candidate.leaderlessEffects !== undefined) ?? {};
+  if (source === undefined || leaderlessEffects === undefined) return [CAUSE_BEFORE_CHRONICLE];
+  const { tombstoneGrace } = leaderlessConfigOf(leaderlessEffects.cluster);
   const outageEvent = history.lastCommand(["crash", "pause", "isolate", "partition"], event.at, (command) =>
     "groups" in command ? command.groups.some((group) => group.includes(source)) : command.replicaId === source,
   );
-  const claim = { kind: "cameBack", id, from: source, remembered } as const;
+  const claim = { kind: "cameBack", id, from: source, tombstoneGrace } as const;
   return [
     { claim, event: restoreEvent ?? event, message, because: [] },
     factStep(history, outageEvent, "commandDone"),
@@ -221,30 +226,30 @@ export function explainMissingVersion(
   version: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
-  const { past, id } = item;
+  const { history, id } = item;
   const stopEvent =
-    findCrashCommand(past, replica, at) ??
-    findPauseCommand(past, replica, at) ??
-    findRefuseWritesCommand(past, replica, at);
+    findCrashCommand(history, replica, at) ??
+    findPauseCommand(history, replica, at) ??
+    findRefuseWritesCommand(history, replica, at);
   if (stopEvent !== undefined)
-    return [factStep(past, stopEvent, "commandDone"), ...explainPendingHint(item, replica, version, at)];
-  const sentMessages = messagesCarrying(past, id, version).filter(
+    return [factStep(history, stopEvent, "commandDone"), ...explainPendingHint(item, replica, version, at)];
+  const sentMessages = messagesCarrying(history, id, version).filter(
     (message) => message.to === replica && message.sentAt <= at,
   );
   // A coordinator sends no message to itself.
   const hasHeard =
     version.stamp?.coordinator === replica ||
     sentMessages.some((message) => message.lost === undefined && message.arrivesAt <= at);
-  const rivalVersion = item.rivalOf(version, at);
+  const rivalVersion = item.findOlderWinner(version, at);
   if (hasHeard && rivalVersion !== undefined) return explainStampInversion(item, version, rivalVersion, at);
-  const wipeEvent = past.lastFault(["wipe"], replica, at);
-  if (hasHeard) return [factStep(past, wipeEvent, "commandDone")];
+  const wipeEvent = history.lastFault(["wipe"], replica, at);
+  if (hasHeard) return [factStep(history, wipeEvent, "commandDone")];
   const inFlightMessage = sentMessages.find((message) => message.lost === undefined);
   if (inFlightMessage !== undefined)
     return [{ claim: { kind: "underWay", message: inFlightMessage }, message: inFlightMessage, because: [] }];
-  const lossSteps = lostStep(past, sentMessages);
+  const lossSteps = lostStep(history, sentMessages);
   if (lossSteps.length > 0) return [...lossSteps, ...explainPendingHint(item, replica, version, at)];
-  return [wipeEvent === undefined ? CAUSE_BEFORE_CHRONICLE : factStep(past, wipeEvent, "commandDone")];
+  return [wipeEvent === undefined ? CAUSE_BEFORE_CHRONICLE : factStep(history, wipeEvent, "commandDone")];
 }
 
 /** A step that says that the coordinator still keeps the write as a hint for `replica`; empty if it does not. */
@@ -254,17 +259,17 @@ function explainPendingHint(
   version: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
-  const { past } = item;
-  const write = item.taking(version);
+  const { history } = item;
+  const write = item.findAcceptedWrite(version);
   const coordinator = version.stamp?.coordinator;
   if (
     write === undefined ||
     coordinator === undefined ||
     coordinator === replica ||
-    after(write.event.at, HINT_AFTER) > at
+    addTime(write.event.at, HINT_AFTER) > at
   )
     return [];
-  const hintEvent = past.last(coordinator, at, (event) =>
+  const hintEvent = history.last(coordinator, at, (event) =>
     event.facts.some(
       ({ fact }) =>
         (fact.kind === "letterKept" && fact.for === replica) ||
@@ -272,8 +277,8 @@ function explainPendingHint(
     ),
   );
   const hintFact = factOf(hintEvent, "letterKept");
-  if (hintFact?.for !== replica || findCrashCommand(past, coordinator, at) !== undefined) return [];
-  return [{ claim: { kind: "keptFor", who: coordinator, to: replica }, event: hintEvent, because: [] }];
+  if (hintFact?.for !== replica || findCrashCommand(history, coordinator, at) !== undefined) return [];
+  return [{ claim: { kind: "keptFor", actor: coordinator, to: replica }, event: hintEvent, because: [] }];
 }
 
 /** A step that explains why a replica in a leaderless cluster lacked a write when it answered. */
@@ -282,7 +287,7 @@ export function explainStaleReplica(
   { replicaId: replica, version, id, at }: Extract<WhyQuestion, { kind: "unapplied" }>,
 ): ExplanationStep {
   return {
-    claim: { kind: "lacked", who: replica, id },
+    claim: { kind: "lacked", actor: replica, id },
     because: explainMissingVersion(new ItemHistory(history, id), replica, version, at),
   };
 }

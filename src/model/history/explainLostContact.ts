@@ -22,7 +22,10 @@ export function commandSteps(history: ChronicleIndex, command: ChronicleEvent | 
 }
 
 /** Without steps, points to the time before the chronicle, if there is such a time. */
-export function orEarlier(history: ChronicleIndex, steps: readonly ExplanationStep[]): readonly ExplanationStep[] {
+export function orBeforeChronicle(
+  history: ChronicleIndex,
+  steps: readonly ExplanationStep[],
+): readonly ExplanationStep[] {
   return steps.length > 0 || history.chronicle.from === 0 ? steps : [CAUSE_BEFORE_CHRONICLE];
 }
 
@@ -74,7 +77,7 @@ export function explainStop(
       stop,
       history.lastCommand(["restartController", "resumeController"], since, targetsAllMembers),
     );
-    return firstFound(steps, explainVacancy(history, { since, until }));
+    return firstNonEmpty(steps, explainVacancy(history, { since, until }));
   }
   const stop = history.lastFault(["crash", "pause"], address, until);
   return faultSteps(history, stop, history.lastFault(["restart", "resume", "wipe"], address, since));
@@ -109,7 +112,7 @@ export function explainSlowness(history: ChronicleIndex, replica: ReplicaId, at:
   });
 }
 
-export function firstFound(...alternatives: readonly (readonly ExplanationStep[])[]): readonly ExplanationStep[] {
+export function firstNonEmpty(...alternatives: readonly (readonly ExplanationStep[])[]): readonly ExplanationStep[] {
   return alternatives.find((steps) => steps.length > 0) ?? [];
 }
 
@@ -119,7 +122,7 @@ export function explainUnansweredPings(
   replica: ReplicaId,
   span: Span,
 ): readonly ExplanationStep[] {
-  return firstFound(
+  return firstNonEmpty(
     [...explainStop(history, replica, span), ...explainStop(history, CONTROLLER, span)],
     [...explainUnheard(history, replica, CONTROLLER, span), ...explainUnheard(history, CONTROLLER, replica, span)],
     explainSlowness(history, replica, span.until),
@@ -134,7 +137,7 @@ export function explainLag(
   span: Span,
 ): readonly ExplanationStep[] {
   const refusal = history.lastFault(["refuseWrites"], follower, span.until);
-  return firstFound(
+  return firstNonEmpty(
     explainStop(history, follower, span),
     faultSteps(history, refusal, history.lastFault(["acceptWrites"], follower, span.since)),
     [...explainUnheard(history, leader, follower, span), ...explainUnheard(history, follower, leader, span)],

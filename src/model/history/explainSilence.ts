@@ -31,7 +31,7 @@ export function factStep(
 /** Steps that explain why a message was lost: a command, or nothing if chance or a full network lost it. */
 function lostReasons(history: ChronicleIndex, { lost }: ChronicleMessage): readonly ExplanationStep[] {
   if (lost === undefined || lost.reason === "chance" || lost.reason === "full") return [];
-  return [factStep(history, history.event(lost.by), "commandDone")];
+  return [factStep(history, history.event(lost.causedBy), "commandDone")];
 }
 
 /**
@@ -60,13 +60,13 @@ export function lostStep(history: ChronicleIndex, messages: readonly ChronicleMe
   const message = messages.findLast(({ lost }) => lost !== undefined);
   if (message?.lost === undefined) return [];
   const { from, to, shape } = message;
-  const { reason, by } = message.lost;
+  const { reason, causedBy } = message.lost;
   const similarLosses = messages.filter(
     (otherMessage) =>
       otherMessage.from === from &&
       otherMessage.to === to &&
       otherMessage.lost?.reason === reason &&
-      otherMessage.lost.by === by,
+      otherMessage.lost.causedBy === causedBy,
   );
   const claim = { kind: "lost", from, to, shape, reason, count: similarLosses.length } as const;
   return [{ claim, message, because: lostReasons(history, message) }];
@@ -88,7 +88,7 @@ export function findCrashCommand(history: ChronicleIndex, replica: ReplicaId, at
 /**
  * The command that stopped `replica` before a restart within the span, which made it forget requests; else undefined.
  */
-export function killBeforeRestart(
+export function findCrashBeforeRestart(
   history: ChronicleIndex,
   replica: ReplicaId,
   { since, until }: { readonly since: Micros; readonly until: Micros },
@@ -127,7 +127,8 @@ export function explainSilence(
   if (stopEvent !== undefined) return [factStep(history, stopEvent, "commandDone")];
   const restore = history.lastRestore(from, until);
   // A restore explains the silence only until the replica leads or follows again.
-  const hasRejoined = (event: ChronicleEvent) => event.at > (restore?.at ?? 0) && event.standing?.leader !== undefined;
+  const hasRejoined = (event: ChronicleEvent) =>
+    event.at > (restore?.at ?? 0) && event.replicaState?.leader !== undefined;
   if (restore !== undefined && history.last(from, until, hasRejoined) === undefined)
     return [factStep(history, restore, "commandDone")];
   const lossSteps = lostBetween(history, from, to, since, until);

@@ -6,17 +6,17 @@ import type { Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
 import { explainPendingWrite, findLosingAppointment } from "./explainInSyncWrites.ts";
-import { firstFound } from "./explainLostContact.ts";
+import { firstNonEmpty } from "./explainLostContact.ts";
 import {
   CAUSE_BEFORE_CHRONICLE,
   type ExplanationStep,
   explainMessageLosses,
   explainSilence,
   factStep,
+  findCrashBeforeRestart,
   findCrashCommand,
   findPauseCommand,
   findRefuseWritesCommand,
-  killBeforeRestart,
   lostBetween,
   lostStep,
 } from "./explainSilence.ts";
@@ -113,7 +113,7 @@ function messagesForOperation(
     (REPLY_KINDS.has(message.content.kind) ? message.to : message.from) === coordinator;
   const ownMessages = history.chronicle.messages.filter(isOwn);
   const first = ownMessages.filter(
-    ({ sentIn }) => sentIn === startEvent.id || history.event(sentIn)?.continues === startEvent.id,
+    ({ sentIn }) => sentIn === startEvent.id || history.event(sentIn)?.continuesEvent === startEvent.id,
   );
   // The event may also hand over hints to a replica, or answer one.
   const operations = new Set(first.filter(({ from }) => from === coordinator).map(operationOf));
@@ -139,9 +139,9 @@ export function unansweredReasons(
     (message) => message.sentAt <= event.at && isAbout(message, requestId),
   );
   const lostMessage = relatedMessages.findLast((message) => message.lost !== undefined);
-  const request = relatedMessages.findLast((message) => message.from === event.who);
+  const request = relatedMessages.findLast((message) => message.from === event.actor);
   if (request === undefined) return [CAUSE_BEFORE_CHRONICLE];
-  if (lostMessage !== undefined && (lostMessage === request || lostMessage.to === event.who))
+  if (lostMessage !== undefined && (lostMessage === request || lostMessage.to === event.actor))
     return lostStep(history, [lostMessage]);
   const target = request.to;
   if (!isReplica(target)) return [];
@@ -149,7 +149,7 @@ export function unansweredReasons(
     findPauseCommand(history, target, event.at) ??
     findCrashCommand(history, target, event.at) ??
     // In a leaderless cluster, a replica writes nothing that was sent before the replica was started.
-    killBeforeRestart(history, target, {
+    findCrashBeforeRestart(history, target, {
       since: isLeaderlessChronicle(history) ? request.sentAt : request.arrivesAt,
       until: event.at,
     });
@@ -158,22 +158,22 @@ export function unansweredReasons(
   const receiveEvent = history.event(request.arrivedIn);
   const refused = factOf(receiveEvent, "writeRefused");
   if (receiveEvent !== undefined && refused !== undefined) return [factStep(history, receiveEvent, "writeRefused")];
-  const stored = receiveEvent?.standing?.logEnd;
+  const stored = receiveEvent?.replicaState?.logEnd;
   const quorumSteps: readonly ExplanationStep[] =
     stored === undefined || isLeaderlessChronicle(history) || contentOf(request, "writeRequest") === undefined
       ? []
       : [
           {
-            claim: { kind: "stored", who: target, version: stored },
+            claim: { kind: "stored", actor: target, version: stored },
             event: receiveEvent,
             message: request,
             because: [],
           },
         ];
-  if (receiveEvent?.standing?.awaited !== undefined && quorumSteps.length > 0)
-    return firstFound(explainPendingWrite(history, event, target, receiveEvent), quorumSteps);
+  if (receiveEvent?.replicaState?.awaited !== undefined && quorumSteps.length > 0)
+    return firstNonEmpty(explainPendingWrite(history, event, target, receiveEvent), quorumSteps);
   // The write is waiting for its quorum. Explain why the other replicas have not confirmed it.
-  const otherReplicas = (receiveEvent?.standing?.awaited ?? history.replicas).filter((id) => id !== target);
+  const otherReplicas = (receiveEvent?.replicaState?.awaited ?? history.replicas).filter((id) => id !== target);
   if (isLeaderlessChronicle(history) && receiveEvent !== undefined) {
     const messages = messagesForOperation(history, target, receiveEvent);
     return otherReplicas.flatMap((id) => {
@@ -210,7 +210,7 @@ function explainMissingReply(
   if (lossSteps.length > 0) return lossSteps;
   const refusalEvent = findRefuseWritesCommand(history, replica, at);
   if (refusalEvent !== undefined)
-    return [{ claim: { kind: "refusesWrites", who: replica }, event: refusalEvent, because: [] }];
+    return [{ claim: { kind: "refusesWrites", actor: replica }, event: refusalEvent, because: [] }];
   const stopEvent = findCrashCommand(history, replica, at) ?? findPauseCommand(history, replica, at);
   if (stopEvent !== undefined) return [factStep(history, stopEvent, "commandDone")];
   const inFlightMessage = messages.find(({ arrivesAt }) => arrivesAt > at);
@@ -227,7 +227,7 @@ function explainMissingConfirmation(
 ): readonly ExplanationStep[] {
   const refusalEvent = findRefuseWritesCommand(history, from, until);
   if (refusalEvent !== undefined)
-    return [{ claim: { kind: "refusesWrites", who: from }, event: refusalEvent, because: [] }];
+    return [{ claim: { kind: "refusesWrites", actor: from }, event: refusalEvent, because: [] }];
   const lossSteps = lostBetween(history, leader, from, since, until);
   return lossSteps.length > 0 ? lossSteps : explainSilence(history, from, leader, since, until);
 }
@@ -251,9 +251,9 @@ function explainMissingEntry(
     return [{ ...underWayStep(inFlightMessage), because: explainSending(history, inFlightMessage) }];
   if (lossSteps.length > 0) return lossSteps;
   const owner = history.chronicle.events.findLast(
-    ({ standing, at: eventAt }) =>
-      eventAt <= at && standing?.role === "leader" && standing.logEnd.logIndex >= version.logIndex,
-  )?.who;
+    ({ replicaState, at: eventAt }) =>
+      eventAt <= at && replicaState?.role === "leader" && replicaState.logEnd.logIndex >= version.logIndex,
+  )?.actor;
   const leader = owner !== undefined && isReplica(owner) ? owner : undefined;
   if (leader === undefined) return [CAUSE_BEFORE_CHRONICLE];
   const claim = { kind: "neverSent", from: leader, to: replica, version } as const;
@@ -313,22 +313,22 @@ function holdsEntry(history: ChronicleIndex, replica: ReplicaId, version: Versio
 export function unappliedReasons(history: ChronicleIndex, question: UnappliedQuestion): ExplanationStep {
   const { replicaId: replica, version, id, at } = question;
   const crashEvent = findCrashCommand(history, replica, at);
-  const claim = { kind: "unapplied", who: replica, version, id } as const;
-  if (question.isUnsearchable) return { claim: { ...claim, how: "unsearchable" }, because: [] };
+  const claim = { kind: "unapplied", actor: replica, version, id } as const;
+  if (question.isUnsearchable) return { claim: { ...claim, state: "unsearchable" }, because: [] };
   if (crashEvent !== undefined)
-    return { claim: { ...claim, how: "down" }, because: [factStep(history, crashEvent, "commandDone")] };
+    return { claim: { ...claim, state: "down" }, because: [factStep(history, crashEvent, "commandDone")] };
   const stored = history.stored(replica, version, at);
   const restore = history.lastRestore(replica, at);
   if (restore !== undefined && stored !== undefined && history.isBefore(stored, restore))
-    return { claim: { ...claim, how: "absent" }, because: [factStep(history, restore, "commandDone")] };
+    return { claim: { ...claim, state: "absent" }, because: [factStep(history, restore, "commandDone")] };
   const undone = findRollback(history, replica, version, at);
   if (undone !== undefined && (stored === undefined || history.isBefore(stored, undone))) {
-    return { claim: { ...claim, how: "absent" }, because: [factStep(history, undone, "rolledBack")] };
+    return { claim: { ...claim, state: "absent" }, because: [factStep(history, undone, "rolledBack")] };
   }
   if (stored !== undefined) {
-    return { claim: { ...claim, how: "uncommitted" }, because: explainUncommitted(history, question) };
+    return { claim: { ...claim, state: "uncommitted" }, because: explainUncommitted(history, question) };
   }
-  return { claim: { ...claim, how: "absent" }, because: explainMissingEntry(history, question) };
+  return { claim: { ...claim, state: "absent" }, because: explainMissingEntry(history, question) };
 }
 
 /**
@@ -344,11 +344,11 @@ export function explainStaleAnswer(
   const answerEvent = history.event(history.received(receiveEvent)?.sentIn);
   // The request may have been forwarded by other replicas, or the answer may have waited for another message.
   const request = history.chronicle.messages.find(
-    (message) => message.from === receiveEvent.who && isAbout(message, requestId),
+    (message) => message.from === receiveEvent.actor && isAbout(message, requestId),
   );
   const requestEvent = history.event(request?.sentIn);
   if (answerEvent === undefined || requestEvent === undefined) return [];
-  const isGet = requestEvent.trigger.kind === "ask" && requestEvent.trigger.what === "get";
+  const isGet = requestEvent.trigger.kind === "ask" && requestEvent.trigger.operation === "get";
   const missedWrites = history.chronicle.events.flatMap((event) => {
     const acknowledgement = factOf(event, "writeAcknowledged");
     const isMissed =
@@ -358,7 +358,7 @@ export function explainStaleAnswer(
     const isAsked =
       !isGet || (requestEvent.trigger.kind === "ask" && requestEvent.trigger.id === acknowledgement?.operation.id);
     return isMissed && isAsked
-      ? [{ who: event.who, version: acknowledgement.version, id: acknowledgement.operation.id }]
+      ? [{ who: event.actor, version: acknowledgement.version, id: acknowledgement.operation.id }]
       : [];
   });
   const wasApplied = (version: Version) =>
@@ -367,7 +367,7 @@ export function explainStaleAnswer(
     (version.term === unsearchableTo.term || holdsEntry(history, by, version, answerEvent.at));
   return [true, false].flatMap((isUnsearchable) => {
     const writes = missedWrites.filter(({ version }) => wasApplied(version) === isUnsearchable);
-    const write = writes.findLast(({ who }) => who === receiveEvent.who) ?? writes.at(-1);
+    const write = writes.findLast(({ who }) => who === receiveEvent.actor) ?? writes.at(-1);
     if (write === undefined) return [];
     const question = {
       kind: "unapplied",

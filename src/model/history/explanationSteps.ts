@@ -25,16 +25,16 @@ export function toExplanationStep(history: ChronicleIndex, event: ChronicleEvent
   const changed = changeOf(history, event);
   if (changed !== undefined) return { claim: changed, event, message };
   if (message !== undefined) return { claim: { kind: "arrived", message }, event, message };
-  const { trigger, who, standing } = event;
-  if (trigger.kind === "ask" && who !== undefined) {
-    return { claim: { kind: "asked", client: who, what: trigger.what, id: trigger.id }, event };
+  const { trigger, actor, replicaState } = event;
+  if (trigger.kind === "ask" && actor !== undefined) {
+    return { claim: { kind: "asked", client: actor, operation: trigger.operation, id: trigger.id }, event };
   }
-  const origin = history.event(event.continues)?.trigger ?? trigger;
+  const origin = history.event(event.continuesEvent)?.trigger ?? trigger;
   const isPing = history.chronicle.controller !== undefined && origin.kind === "timer" && origin.timer === "upkeep";
-  if (isPing && who !== undefined && isReplica(who))
-    return { claim: { kind: "controller", statement: { kind: "pings", who } }, event };
-  if (who !== undefined && isReplica(who) && standing?.role === "leader") {
-    return { claim: { kind: "beats", who, term: standing.term }, event };
+  if (isPing && actor !== undefined && isReplica(actor))
+    return { claim: { kind: "controller", statement: { kind: "pings", actor } }, event };
+  if (actor !== undefined && isReplica(actor) && replicaState?.role === "leader") {
+    return { claim: { kind: "beats", actor, term: replicaState.term }, event };
   }
   const cause = history.event(causesOf(history, event)[0]);
   return cause === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(history, cause);
@@ -42,27 +42,29 @@ export function toExplanationStep(history: ChronicleIndex, event: ChronicleEvent
 
 /** The change of a replica's state in an event without facts, as a claim; undefined if there is no change. */
 function changeOf(history: ChronicleIndex, event: ChronicleEvent): Claim | undefined {
-  const { who, standing } = event;
-  const previousState = history.standingBefore(event);
-  if (who === undefined || !isReplica(who) || standing === undefined || previousState === undefined) return undefined;
-  if (standing.commitIndex > previousState.commitIndex) {
-    const holders = standing.role === "leader" ? knownCopies(history, event, who, standing.commitIndex) : [];
-    return { kind: "committed", who, index: standing.commitIndex, copies: holders };
+  const { actor, replicaState } = event;
+  const previousState = history.replicaStateBefore(event);
+  if (actor === undefined || !isReplica(actor) || replicaState === undefined || previousState === undefined)
+    return undefined;
+  if (replicaState.commitIndex > previousState.commitIndex) {
+    const holders =
+      replicaState.role === "leader" ? listCommitHolders(history, event, actor, replicaState.commitIndex) : [];
+    return { kind: "committed", actor, index: replicaState.commitIndex, storedOn: holders };
   }
-  return standing.logEnd.logIndex > previousState.logEnd.logIndex
-    ? { kind: "stored", who, version: standing.logEnd }
+  return replicaState.logEnd.logIndex > previousState.logEnd.logIndex
+    ? { kind: "stored", actor, version: replicaState.logEnd }
     : undefined;
 }
 
 /** The replicas that `leader` counted when it committed the log entries up to `index` in `event`. */
-export function knownCopies(
+export function listCommitHolders(
   history: ChronicleIndex,
   event: ChronicleEvent,
   leader: ReplicaId,
   index: number,
 ): readonly ReplicaId[] {
   return (
-    event.standing?.awaited ??
+    event.replicaState?.awaited ??
     history.replicas.filter((id) => id === leader || confirmingEvent(history, event, leader, id, index) !== undefined)
   );
 }

@@ -9,13 +9,13 @@ import { type ChronicleIndex, factOf } from "./directCauses.ts";
 /** A write, and the event in which its coordinator accepted it. */
 export interface AcceptedWrite {
   readonly event: ChronicleEvent;
-  readonly took: StampedWrite;
+  readonly write: StampedWrite;
 }
 
-/** One change of an item's versions on the disk of the replica `who`. */
+/** One change of an item's versions on the disk of the replica `replicaId`. */
 interface Change extends VersionChange {
   readonly event: ChronicleEvent;
-  readonly who: ReplicaId;
+  readonly replicaId: ReplicaId;
 }
 
 /** True if `a` and `b` are versions from the same write. */
@@ -30,60 +30,66 @@ export function includesVersion(versions: readonly Version[], version: Version):
 
 /** True if the chronicle comes from a leaderless cluster. */
 export function isLeaderlessChronicle({ chronicle }: ChronicleIndex): boolean {
-  const { beginning, events } = chronicle;
-  const withState = beginning.find(({ standing }) => standing !== undefined) ?? events.find(({ standing }) => standing);
-  return withState?.standing?.role === "peer";
+  const { initialStates, events } = chronicle;
+  const withState =
+    initialStates.find(({ replicaState }) => replicaState !== undefined) ??
+    events.find(({ replicaState }) => replicaState);
+  return withState?.replicaState?.role === "peer";
 }
 
 /** Everything that a chronicle says about one item. */
 export class ItemHistory {
-  readonly past: ChronicleIndex;
+  readonly history: ChronicleIndex;
   readonly id: string;
-  readonly takings: readonly AcceptedWrite[];
+  readonly acceptedWrites: readonly AcceptedWrite[];
   readonly #changes: readonly Change[];
 
   constructor(history: ChronicleIndex, id: string) {
-    this.past = history;
+    this.history = history;
     this.id = id;
     const acceptedWrites: AcceptedWrite[] = [];
     const changes: Change[] = [];
     for (const event of history.chronicle.events) {
-      const { peerEffects, who } = event;
-      if (peerEffects === undefined || who === undefined || !isReplica(who)) continue;
-      if (peerEffects.took?.id === id) acceptedWrites.push({ event, took: peerEffects.took });
-      for (const change of peerEffects.changed) if (change.id === id) changes.push({ ...change, event, who });
+      const { leaderlessEffects, actor: who } = event;
+      if (leaderlessEffects === undefined || who === undefined || !isReplica(who)) continue;
+      if (leaderlessEffects.stampedWrite?.id === id)
+        acceptedWrites.push({ event, write: leaderlessEffects.stampedWrite });
+      for (const change of leaderlessEffects.changed)
+        if (change.id === id) changes.push({ ...change, event, replicaId: who });
     }
-    this.takings = acceptedWrites;
+    this.acceptedWrites = acceptedWrites;
     this.#changes = changes;
   }
 
   /** The write that made `version`, with the event in which its coordinator took it; undefined if that is not known. */
-  taking(version: Version): AcceptedWrite | undefined {
-    return this.takings.find(({ took }) => isSameWrite(took.version, version));
+  findAcceptedWrite(version: Version): AcceptedWrite | undefined {
+    return this.acceptedWrites.find(({ write }) => isSameWrite(write.version, version));
   }
 
   /** The item's versions on the disk of `replica` right after the event or time `at`; undefined if not known. */
-  held(replica: ReplicaId, at: ChronicleEvent | Micros): readonly Version[] | undefined {
+  versionsOn(replica: ReplicaId, at: ChronicleEvent | Micros): readonly Version[] | undefined {
     const isUpToLimit = (event: ChronicleEvent) =>
-      typeof at === "number" ? event.at <= at : event === at || this.past.isBefore(event, at);
-    const replicaChanges = this.#changes.filter((change) => change.who === replica);
+      typeof at === "number" ? event.at <= at : event === at || this.history.isBefore(event, at);
+    const replicaChanges = this.#changes.filter((change) => change.replicaId === replica);
     const last = replicaChanges.findLast(({ event }) => isUpToLimit(event));
-    const wipeEvent = this.past.lastFault(["wipe"], replica, at);
-    if (wipeEvent !== undefined && (last === undefined || this.past.isBefore(last.event, wipeEvent))) return [];
+    const wipeEvent = this.history.lastFault(["wipe"], replica, at);
+    if (wipeEvent !== undefined && (last === undefined || this.history.isBefore(last.event, wipeEvent))) return [];
     // The first later change says what the disk held until then.
     return last?.after ?? replicaChanges.find(({ event }) => !isUpToLimit(event))?.before;
   }
 
   /** Replicas that held `version` right after the event or time `at`. */
   holders(version: Version, at: ChronicleEvent | Micros): readonly ReplicaId[] {
-    return this.past.replicas.filter((id) => includesVersion(this.held(id, at) ?? [], version));
+    return this.history.replicas.filter((id) => includesVersion(this.versionsOn(id, at) ?? [], version));
   }
 
   /** Replicas that had `version` on their disk at any time up to `at`. */
   onceHeldBy(version: Version, at: Micros): readonly ReplicaId[] {
     const hasVersion = ({ event, after, before }: Change) =>
       (event.at <= at && includesVersion(after, version)) || includesVersion(before, version);
-    return this.past.replicas.filter((id) => this.#changes.some((change) => change.who === id && hasVersion(change)));
+    return this.history.replicas.filter((id) =>
+      this.#changes.some((change) => change.replicaId === id && hasVersion(change)),
+    );
   }
 
   /** True if the tombstone `version` had expired on some replica by `at`. */
@@ -101,21 +107,21 @@ export class ItemHistory {
       ({ event, before, after }) => event.at <= at && includesVersion(before, version) && isLater(after.at(-1)),
     );
     if (overwrite !== undefined) return overwrite.after.at(-1);
-    const write = this.taking(version);
+    const write = this.findAcceptedWrite(version);
     const coordinator = version.stamp?.coordinator;
     const previousVersion =
-      write === undefined || coordinator === undefined ? undefined : this.held(coordinator, write.event)?.at(-1);
+      write === undefined || coordinator === undefined ? undefined : this.versionsOn(coordinator, write.event)?.at(-1);
     return isLater(previousVersion) ? previousVersion : undefined;
   }
 
   /** Version of an older write that won against `version` because of its later stamp; undefined if there is none. */
-  rivalOf(version: Version, at: Micros): Version | undefined {
-    const write = this.taking(version);
+  findOlderWinner(version: Version, at: Micros): Version | undefined {
+    const write = this.findAcceptedWrite(version);
     let rivalVersion = this.#overwriterOf(version, at);
     while (rivalVersion !== undefined) {
-      const rivalWrite = this.taking(rivalVersion);
+      const rivalWrite = this.findAcceptedWrite(rivalVersion);
       if (rivalWrite === undefined) return write === undefined ? undefined : rivalVersion;
-      if (write === undefined || this.past.isBefore(rivalWrite.event, write.event)) return rivalVersion;
+      if (write === undefined || this.history.isBefore(rivalWrite.event, write.event)) return rivalVersion;
       rivalVersion = this.#overwriterOf(rivalVersion, at);
     }
     return undefined;
@@ -123,7 +129,7 @@ export class ItemHistory {
 
   /** The event, up to `at`, in which a client heard that the write of `version` is acknowledged; else undefined. */
   acknowledged(version: Version, at: Micros): ChronicleEvent | undefined {
-    return this.past.chronicle.events.find((event) => {
+    return this.history.chronicle.events.find((event) => {
       const fact = event.at <= at ? factOf(event, "writeAcknowledged") : undefined;
       return fact !== undefined && fact.operation.id === this.id && isSameWrite(fact.version, version);
     });

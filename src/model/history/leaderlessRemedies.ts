@@ -34,11 +34,11 @@ function overlapRemedy(cluster: ClusterConfig, replicas: number): readonly Remed
 /** A write that an answer does not show. */
 interface UnseenWrite {
   /** The replica that coordinated the write, or from which the client had read it before. */
-  readonly by: ReplicaId | undefined;
+  readonly sourceReplica: ReplicaId | undefined;
   /** True if the client had read the write, but nobody had heard that it is acknowledged. */
   readonly wasRead: boolean;
   /** W at the time of the write. */
-  readonly copies: number;
+  readonly writeQuorum: number;
 }
 
 /** Settings with which the coordinator `reader` would have shown the write that its answer did not show. */
@@ -47,12 +47,12 @@ export function readRemedies(
   reader: ReplicaId | undefined,
   unseen: UnseenWrite,
 ): readonly Remedy[] {
-  const { by, wasRead, copies } = unseen;
+  const { sourceReplica, wasRead, writeQuorum } = unseen;
   const quorumReplicas = quorumReplicasFor(cluster, reader);
   // Writes of another region arrive a while later, whatever the settings are.
-  if (by !== undefined && !quorumReplicas.includes(by)) return [];
+  if (sourceReplica !== undefined && !quorumReplicas.includes(sourceReplica)) return [];
   const doQuorumsOverlap =
-    findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > quorumReplicas.length;
+    findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, cluster.readQuorum) > quorumReplicas.length;
   const wide = doQuorumsOverlap ? [] : overlapRemedy(cluster, quorumReplicas.length);
   const isRepaired = leaderlessConfigOf(cluster).readRepair === "blocking";
   if (!wasRead || isRepaired) return wide;
@@ -76,7 +76,7 @@ export function stampRemedies(
   const canAsk = canHear && !isAsked && (doQuorumsOverlap || overlapRemedy(cluster, cluster.replicaCount).length > 0);
   return [
     ...(isClockWrong ? [{ kind: "rightClocks" } as const] : []),
-    ...(canAsk ? [{ kind: "askBeforeWriting", overlap: !doQuorumsOverlap } as const] : []),
+    ...(canAsk ? [{ kind: "askBeforeWriting", quorumsOverlap: !doQuorumsOverlap } as const] : []),
   ];
 }
 
@@ -89,9 +89,7 @@ export function copyRemedies(
   const quorumReplicas = quorumReplicasFor(cluster, coordinator);
   const writeQuorum = quorumReplicas.filter((id) => formerHolders.includes(id)).length + 1;
   const canBe = writeQuorum > 1 && writeQuorum <= Math.min(quorumReplicas.length, maxQuorum(cluster));
-  return canBe && findSmallestQuorum(cluster, writeQuorum) === writeQuorum
-    ? [{ kind: "moreCopies", copies: writeQuorum }]
-    : [];
+  return canBe && findSmallestQuorum(cluster, writeQuorum) === writeQuorum ? [{ kind: "moreCopies", writeQuorum }] : [];
 }
 
 /** The last step of an explanation, which names the settings that would have helped; empty without any. */

@@ -1,6 +1,6 @@
 /** Runs one set of inputs and measures it over a span. Checkpoints are kept so that the run can be shown afterwards. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { addTime, type Micros, minTime, NEVER } from "../../base/units.ts";
 import { runWithIndexes } from "../cluster/indexBuilding.ts";
 import { currentClusterConfig } from "../cluster/membership.ts";
 import { everyFewEvents, type Run } from "../cluster/run.ts";
@@ -23,7 +23,7 @@ interface MeasuredRunOptions {
   readonly name: string;
   readonly inputs: RunInputs;
   /** For each command, the replica that it hit in the run from which it comes; undefined if that does not matter. */
-  readonly was: readonly (ReplicaId | undefined)[];
+  readonly originalTargets: readonly (ReplicaId | undefined)[];
   readonly span: ComparedSpan;
   /** The run to compute, positioned at or before the start of the span. */
   readonly run: Run;
@@ -59,12 +59,12 @@ export class MeasuredRun {
     const { run, span, timeline, inputs } = this.#parts;
     const pauses = everyFewEvents(shouldPause);
     const isPauseDue = everyFewEvents(() => {
-      timeline.look(run);
+      timeline.checkpointIfDue(run);
       return shouldPause();
     });
     while (!this.#hasEnded) {
       const next = inputs.commands[run.commands.length];
-      const goal = earlier(earlier(next?.at ?? NEVER, this.#nextSampleAt), span.to);
+      const goal = minTime(minTime(next?.at ?? NEVER, this.#nextSampleAt), span.to);
       if (!runWithIndexes(run, goal, isPauseDue, pauses)) return false;
       if (goal === this.#nextSampleAt) this.#sample();
       if (next?.at === goal) this.#applyCommand(next);
@@ -81,10 +81,10 @@ export class MeasuredRun {
     if (!this.#hasBegun) {
       this.#hasBegun = true;
       this.#meter = new RunMeter(run, pointSpacing(span), this.#meter);
-      timeline.look(run);
+      timeline.checkpointIfDue(run);
     }
     this.#meter.sample();
-    this.#nextSampleAt = after(this.#nextSampleAt, SAMPLE_INTERVAL);
+    this.#nextSampleAt = addTime(this.#nextSampleAt, SAMPLE_INTERVAL);
   }
 
   readonly #ignoredObserver: Observer = {
@@ -95,16 +95,21 @@ export class MeasuredRun {
   };
 
   #applyCommand(timedCommand: TimedCommand): void {
-    const { run, was } = this.#parts;
+    const { run, originalTargets } = this.#parts;
     const { at, command } = timedCommand;
-    const previousLeader = was[run.commands.length];
+    const previousLeader = originalTargets[run.commands.length];
     // Only the run's own commands are watched. A random fault that finds no target is not worth a note.
     const { observer } = run.state;
     run.state.observer = combineObservers([observer ?? {}, this.#ignoredObserver]);
-    run.take(timedCommand);
+    run.applyCommand(timedCommand);
     run.state.observer = observer;
     if (previousLeader === undefined || command.kind !== "aimed") return;
-    this.#targets.push({ at, verb: command.verb.kind, was: previousLeader, found: replicaHitBy(run.state, command) });
+    this.#targets.push({
+      at,
+      action: command.verb.kind,
+      originalTarget: previousLeader,
+      target: replicaHitBy(run.state, command),
+    });
   }
 
   /** The run with its measured numbers. Call this when the end of the span is reached. */
@@ -119,7 +124,7 @@ export class MeasuredRun {
       runHash: run.hash(),
       measures: this.#meter.measures(),
       points: this.#meter.points,
-      aims: this.#targets,
+      targets: this.#targets,
       ignored: this.#ignoredCommands,
     };
   }

@@ -29,7 +29,7 @@ interface Segment {
 
 export interface OperationLogOptions {
   /** Log only this item. */
-  readonly only?: string;
+  readonly onlyItemId?: string;
   readonly maxSteps?: number | undefined;
 }
 
@@ -78,7 +78,7 @@ export class OperationLog {
   }
 
   /** Yields the steps of one item, oldest first. */
-  *read(id: string): Generator<OperationStep> {
+  *stepsOf(id: string): Generator<OperationStep> {
     const segments: Segment[] = [];
     for (let segment = this.#newest; segment !== undefined; segment = segment.previous) segments.push(segment);
     const isWanted = (step: ItemStep): boolean => step.id === id;
@@ -90,7 +90,7 @@ export class OperationLog {
   }
 
   #accepts(step: ItemStep): boolean {
-    if (step.id === null || step.id !== (this.#options.only ?? step.id) || this.isTruncated) return false;
+    if (step.id === null || step.id !== (this.#options.onlyItemId ?? step.id) || this.isTruncated) return false;
     if (step.kind !== "stored") return true;
     const recent = this.#unpackedSteps.slice(-DEDUPLICATED_STEPS);
     return !recent.some((otherStep) => otherStep.requestId === step.requestId && deepEqual(otherStep, step));

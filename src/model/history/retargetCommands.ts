@@ -11,9 +11,9 @@ import type { TimedCommand } from "../protocol/commands.ts";
 
 /** A command of one run in the form in which another run takes it. */
 export interface RewrittenCommand {
-  readonly timed: TimedCommand;
+  readonly timedCommand: TimedCommand;
   /** The replica that the command hit in its first run; undefined for a command that names its replica. */
-  readonly was: ReplicaId | undefined;
+  readonly originalTarget: ReplicaId | undefined;
 }
 
 export class CommandRetargeter {
@@ -26,12 +26,12 @@ export class CommandRetargeter {
   }
 
   /** Retargets `timedCommand` for use in other runs. Call this just before the run applies the returned command. */
-  aim(state: ClusterView, timedCommand: TimedCommand): TimedCommand {
+  retarget(state: ClusterView, timedCommand: TimedCommand): TimedCommand {
     const { command } = timedCommand;
     if (!("replicaId" in command)) return timedCommand;
     const { replicaId, ...action } = command;
     const isLeader = liveLeader(state)?.id === replicaId;
-    const label = isLeader ? this.#labelAllocator.take() : this.#labels.get(replicaId);
+    const label = isLeader ? this.#labelAllocator.allocate() : this.#labels.get(replicaId);
     if (label === undefined) return timedCommand;
     this.#labels.set(replicaId, label);
     return { ...timedCommand, command: { kind: "aimed", aim: isLeader ? "leader" : "same", label, verb: action } };
@@ -40,5 +40,5 @@ export class CommandRetargeter {
 
 /** The replica that a command for "the leader" or "the same" replica has just hit; undefined for other commands. */
 export function replicaHitBy(state: ClusterView, command: TimedCommand["command"]): ReplicaId | undefined {
-  return command.kind === "aimed" ? state.aims.found.get(command.label) : undefined;
+  return command.kind === "aimed" ? state.selectors.targetByLabel.get(command.label) : undefined;
 }

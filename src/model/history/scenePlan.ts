@@ -2,7 +2,7 @@
  * Computes when a lesson's scenes occur and the answers to their questions. The run is simulated twice: first to find
  * the events that scenes wait for, then to measure every metric.
  */
-import { after, between, earlier, later, type Micros, micros, millis, NEVER, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, millis, minTime, NEVER, timeBetween, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
 import { isWantedEvent } from "../observers/eventSearch.ts";
@@ -71,7 +71,7 @@ function createTimeResolver(inputs: RunInputs, dataset: DatasetContent, end: Mic
     eventTimes ??= collectEventTimes(inputs, dataset, end);
     const at = eventTimes.get(kind)?.find((time) => time > notBefore);
     // One microsecond after the fact, so that the frame shows what the fact has changed.
-    return at === undefined ? undefined : after(at, micros(1));
+    return at === undefined ? undefined : addTime(at, micros(1));
   };
   return (time: SceneTime, notBefore: Micros) => (typeof time === "number" ? time : first(time.next, notBefore));
 }
@@ -95,20 +95,20 @@ interface QuestionMeasurements {
 /** A point in time at which a gauge is read. */
 interface GaugeReading {
   readonly at: Micros;
-  readonly look: () => void;
+  readonly sample: () => void;
 }
 
 function scheduleReadings(task: Measurement, gauge: Gauge): readonly GaugeReading[] {
-  const end = { at: task.readAt, look: () => (task.value = gauge.read() ?? Number.NaN) };
+  const end = { at: task.readAt, sample: () => (task.value = gauge.read() ?? Number.NaN) };
   const { now } = gauge;
   if (now === undefined) return [end];
   const { from, to } = task.span;
-  const length = between(from, to);
+  const length = timeBetween(from, to);
   const perStep = Math.min(MAX_SAMPLES_PER_STEP, Math.max(1, Math.ceil(length / CURVE_STEPS / GAUGE_SAMPLE_INTERVAL)));
   const steps = CURVE_STEPS * perStep;
   const readings = Array.from({ length: steps + 1 }, (_, step) => ({
-    at: after(from, micros((length * step) / steps)),
-    look: () => {
+    at: addTime(from, micros((length * step) / steps)),
+    sample: () => {
       const value = now();
       if (task.wantsCurve && step % perStep === 0) task.curve.push(value);
     },
@@ -123,10 +123,10 @@ function measure(inputs: RunInputs, dataset: DatasetContent, run: Run, tasks: re
     tasks[index] === undefined ? [] : scheduleReadings(tasks[index], gauge),
   );
   let currentTime: Micros | undefined;
-  for (const { at, look } of readings.toSorted((a, b) => a.at - b.at)) {
+  for (const { at, sample } of readings.toSorted((a, b) => a.at - b.at)) {
     if (at !== currentTime) new Replay(inputs, dataset, at, run).advance();
     currentTime = at;
-    look();
+    sample();
   }
 }
 
@@ -157,11 +157,11 @@ export function planScenes(
   const plannedScenes = scenes.map((scene) => {
     const at = clock(scene.at, previousSceneAt);
     if (at === undefined) return { at };
-    const measureBefore = measurerFor(earlier(previousSceneAt, at), at);
+    const measureBefore = measurerFor(minTime(previousSceneAt, at), at);
     const conditionMeasurements = scene.provided?.map((condition) => measureBefore(condition.measure));
     const { ask } = scene;
     const reveal = ask === undefined ? undefined : clock(ask.until, at);
-    previousSceneAt = later(previousSceneAt, reveal ?? at);
+    previousSceneAt = maxTime(previousSceneAt, reveal ?? at);
     if (ask === undefined || reveal === undefined || reveal < at) return { at, said: conditionMeasurements };
     const task = measurerFor(at, reveal);
     const answer = task(ask.measure, ask.kind === "draw");

@@ -1,7 +1,7 @@
 /** Anti-entropy: two replicas compare the leaves of their hash trees, and send each other the versions they lack. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBelow } from "../../base/rng.ts";
-import { after } from "../../base/units.ts";
+import { addTime } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../protocol/item.ts";
 import type {
@@ -25,7 +25,7 @@ export const MAX_VERSIONS_PER_ROUND = 5_000;
 export function startAntiEntropyRound(context: StepContext): void {
   const { state, at } = context;
   const { antiEntropy, antiEntropyInterval } = leaderlessConfigOf(state.config);
-  state.compareAt = after(at, ownDuration(state, antiEntropyInterval));
+  state.compareAt = addTime(at, ownDuration(state, antiEntropyInterval));
   dropOldHints(context);
   purgeObsoleteVersions(context);
   if (!antiEntropy) return;

@@ -4,9 +4,9 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBelow } from "../../base/rng.ts";
-import { after, type Micros, millis, NEVER } from "../../base/units.ts";
+import { addTime, type Micros, millis, NEVER } from "../../base/units.ts";
 import { forwardsSearches } from "../protocol/config/effectiveConfig.ts";
-import { countedAmong, hasReadQuorum, otherReplicas, readReplicas } from "./quorums.ts";
+import { filterQuorumVoters, hasReadQuorum, listReadReplicas, otherReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import type { StepContext } from "./stepContext.ts";
 
@@ -16,11 +16,11 @@ const SHUTDOWN_GRACE_TIME = millis(500);
 /** Call this with each request to `peer`. */
 export function expectReply({ state, at }: StepContext, peer: ReplicaId): void {
   const forwardTimeout = state.config.leaderless?.forwardSearchesFor;
-  if (forwardTimeout && !state.convictAt.has(peer)) state.convictAt.set(peer, after(at, forwardTimeout));
+  if (forwardTimeout && !state.convictAt.has(peer)) state.convictAt.set(peer, addTime(at, forwardTimeout));
 }
 
 /** Call this with each message from `peer`. A peer that counts as down must first answer a search again. */
-export function hearPeer({ state, at }: StepContext, peer: ReplicaId, isSearchReply: boolean): void {
+export function recordPeerContact({ state, at }: StepContext, peer: ReplicaId, isSearchReply: boolean): void {
   const convictAt = state.convictAt.get(peer);
   if (convictAt !== undefined && (at < convictAt || (isSearchReply && at >= convictAt + SHUTDOWN_GRACE_TIME)))
     state.convictAt.delete(peer);
@@ -39,8 +39,8 @@ export function isConvicted({ state, at }: StepContext, peer: ReplicaId): boolea
 export function chooseForwardTarget(context: StepContext): ReplicaId | undefined {
   const { state } = context;
   if (!forwardsSearches(state.config)) return undefined;
-  const replicas = readReplicas(state.config);
-  const liveReplicas = countedAmong(state, replicas, replicas).filter(
+  const replicas = listReadReplicas(state.config);
+  const liveReplicas = filterQuorumVoters(state, replicas, replicas).filter(
     (id) => !isConvicted(context, id) && hasReadQuorum(state, replicas, [id]),
   );
   return liveReplicas.length === 0 ? undefined : liveReplicas[nextBelow(state.rng, liveReplicas.length)];

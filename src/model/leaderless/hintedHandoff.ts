@@ -3,7 +3,7 @@
  * Hints do not count towards W.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, later, micros, millis, NEVER, ZERO } from "../../base/units.ts";
+import { addTime, maxTime, micros, millis, minTime, NEVER, ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import {
   COORDINATION_TIMEOUT,
@@ -13,7 +13,7 @@ import {
   type StoredVersion,
 } from "../protocol/leaderless/leaderless.ts";
 import { ownDuration } from "../replica/state.ts";
-import { writeReplicas } from "./quorums.ts";
+import { listWriteReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import { changeHints, report, type StepContext, send } from "./stepContext.ts";
 
@@ -46,14 +46,14 @@ export function storeHints(context: StepContext, absentReplicas: readonly Replic
 export function replayHints(context: StepContext, from: ReplicaId, storedBefore = NEVER): void {
   const { state, at } = context;
   if (state.hints.length === 0) return;
-  const handoff = state.handing.get(from);
+  const handoff = state.handoffs.get(from);
   if (handoff !== undefined && handoff.until > at) return;
   const hints = state.hints.filter(({ to, keptAt }) => to === from && keptAt <= storedBefore);
   const newest = hints.at(-1);
   if (newest === undefined) return;
   // A confirmation covers the hints up to its id, so the id must be below the hints that stay.
   const operation = storedBefore === NEVER ? nextOperationNumber(state) : newest.number;
-  state.handing.set(from, { operation, until: after(at, COORDINATION_TIMEOUT) });
+  state.handoffs.set(from, { operation, until: addTime(at, COORDINATION_TIMEOUT) });
   send(context, from, { kind: "store", operation, reason: "letter", versions: hints.map(({ stored }) => stored) });
 }
 
@@ -64,14 +64,17 @@ export function replayHints(context: StepContext, from: ReplicaId, storedBefore 
  */
 export function runHintRound(context: StepContext): void {
   const { state, at } = context;
-  const interval = ownDuration(state, later(MIN_HINT_INTERVAL, leaderlessConfigOf(state.config).hintInterval ?? ZERO));
-  state.hintRoundAt = after(at, interval);
+  const interval = ownDuration(
+    state,
+    maxTime(MIN_HINT_INTERVAL, leaderlessConfigOf(state.config).hintInterval ?? ZERO),
+  );
+  state.hintRoundAt = addTime(at, interval);
   for (const to of new Set(state.hints.map((hint) => hint.to))) {
     const peerStartedAt = state.peerStartTimes.get(to) ?? ZERO;
     replayHints(
       context,
       to,
-      later(micros(at - interval), peerStartedAt === ZERO ? ZERO : after(peerStartedAt, COORDINATION_TIMEOUT)),
+      maxTime(micros(at - interval), peerStartedAt === ZERO ? ZERO : addTime(peerStartedAt, COORDINATION_TIMEOUT)),
     );
   }
 }
@@ -79,7 +82,7 @@ export function runHintRound(context: StepContext): void {
 /** Deletes the hints that the replica `from` has confirmed. */
 export function handleHintsAcknowledged(context: StepContext, from: ReplicaId, operation: number): void {
   const { state } = context;
-  if ((state.handing.get(from)?.operation ?? operation) <= operation) state.handing.delete(from);
+  if ((state.handoffs.get(from)?.operation ?? operation) <= operation) state.handoffs.delete(from);
   // A confirmation of an earlier attempt counts too, since the writes in that attempt are stored.
   const deliveredHints = state.hints.filter(({ to, number }) => to === from && number <= operation);
   if (deliveredHints.length === 0) return;
@@ -92,9 +95,9 @@ export function dropOldHints(context: StepContext): void {
   const { state, at } = context;
   const { hintWindow = DEFAULT_HINT_WINDOW, tombstoneGrace } = leaderlessConfigOf(state.config);
   // Hints must expire before tombstones do. Otherwise a hint could resurrect a deleted item.
-  const lifetime = earlier(hintWindow, micros(tombstoneGrace / 2));
+  const lifetime = minTime(hintWindow, micros(tombstoneGrace / 2));
   // Hints for a removed replica are obsolete, because its successor has streamed the data.
-  const members = writeReplicas(state.config);
-  const expiredHints = state.hints.filter(({ keptAt, to }) => after(keptAt, lifetime) <= at || !members.includes(to));
+  const members = listWriteReplicas(state.config);
+  const expiredHints = state.hints.filter(({ keptAt, to }) => addTime(keptAt, lifetime) <= at || !members.includes(to));
   changeHints(context, [], expiredHints);
 }

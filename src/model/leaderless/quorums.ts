@@ -18,29 +18,29 @@ export function announcedMembers({ peers, replicaCount }: ClusterConfig): Member
 }
 
 /** All replicas that get writes. */
-export function writeReplicas({ peers, replicaCount }: ClusterConfig): readonly ReplicaId[] {
+export function listWriteReplicas({ peers, replicaCount }: ClusterConfig): readonly ReplicaId[] {
   return peers === undefined ? initialMembers(replicaCount).voters : allMembersOf(peers.configuration.members);
 }
 
 /** The replicas that serve reads. A leaving replica serves reads until its removal completes. */
-export function readReplicas(config: ClusterConfig): readonly ReplicaId[] {
+export function listReadReplicas(config: ClusterConfig): readonly ReplicaId[] {
   const { voters, outgoing } = announcedMembers(config);
   return outgoing ?? voters;
 }
 
 /** The replicas `ids`, by default all that get writes, without this one. */
-export function otherReplicas({ id, config }: Coordinator, ids = writeReplicas(config)): readonly ReplicaId[] {
+export function otherReplicas({ id, config }: Coordinator, ids = listWriteReplicas(config)): readonly ReplicaId[] {
   return ids.filter((otherReplica) => otherReplica !== id);
 }
 
 /** The replicas among `ids` that count towards a quorum of `voters`. */
-export function countedAmong(
+export function filterQuorumVoters(
   { id, config, conditions }: Coordinator,
   voters: readonly ReplicaId[],
   ids: readonly ReplicaId[],
 ): readonly ReplicaId[] {
-  const { among } = leaderlessThreshold(config, id, voters, "readQuorum", conditions.excluded);
-  return ids.filter((replica) => among.includes(replica));
+  const { electorate } = leaderlessThreshold(config, id, voters, "readQuorum", conditions.excluded);
+  return ids.filter((replica) => electorate.includes(replica));
 }
 
 /** True if `ids` includes at least R of the replicas in `readSet`. */

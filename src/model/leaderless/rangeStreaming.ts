@@ -3,13 +3,13 @@
  * range at a time. Unlike anti-entropy, streaming has a definite end, for which the operator waits.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, type Micros, micros, NEVER } from "../../base/units.ts";
+import { addTime, type Micros, micros, minTime, NEVER } from "../../base/units.ts";
 import { type AskVersions, COORDINATION_TIMEOUT, type HeldVersions } from "../protocol/leaderless/leaderless.ts";
 import { hasSlowSync } from "../replica/machineState.ts";
 import { itemIdsInLeaves } from "./antiEntropy.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";
 import { RANGES } from "./merkleTree.ts";
-import { otherReplicas, readReplicas } from "./quorums.ts";
+import { listReadReplicas, otherReplicas } from "./quorums.ts";
 import type { Fetch, LeaderlessState } from "./state.ts";
 import { type StepContext, send, storeVersions } from "./stepContext.ts";
 import { getVersions } from "./versionStore.ts";
@@ -28,12 +28,12 @@ export function planFetches(state: LeaderlessState, at: Micros): void {
 }
 
 export function fetchFromOthers(state: LeaderlessState, at: Micros): void {
-  state.fetches = otherReplicas(state, readReplicas(state.config)).map((from) => ({
+  state.fetches = otherReplicas(state, listReadReplicas(state.config)).map((from) => ({
     from,
     range: 0,
     operation: nextOperationNumber(state),
     askAt: at,
-    tries: 0,
+    attempts: 0,
     isStored: false,
   }));
 }
@@ -41,7 +41,7 @@ export function fetchFromOthers(state: LeaderlessState, at: Micros): void {
 /** Time at which the replica next asks for a range. */
 export function nextFetchAt({ fetches }: Pick<LeaderlessState, "fetches">): Micros {
   let next = NEVER;
-  for (const { askAt } of fetches) next = earlier(next, askAt);
+  for (const { askAt } of fetches) next = minTime(next, askAt);
   return next;
 }
 
@@ -50,11 +50,11 @@ export function requestRanges(context: StepContext): void {
   const { state, at } = context;
   for (const rangeFetch of state.fetches) {
     if (rangeFetch.askAt > at) continue;
-    const { from, range, operation, tries } = rangeFetch;
+    const { from, range, operation, attempts } = rangeFetch;
     const leaves = state.leaves.slice(range * RANGES, (range + 1) * RANGES);
     send(context, from, { kind: "askVersions", operation, known: [], under: { range, leaves } });
-    rangeFetch.askAt = after(at, micros(COORDINATION_TIMEOUT * (1 << Math.min(tries, MAX_TIMEOUT_DOUBLINGS))));
-    rangeFetch.tries += 1;
+    rangeFetch.askAt = addTime(at, micros(COORDINATION_TIMEOUT * (1 << Math.min(attempts, MAX_TIMEOUT_DOUBLINGS))));
+    rangeFetch.attempts += 1;
   }
 }
 
@@ -88,10 +88,10 @@ export function handleRangeReply(context: StepContext, { operation, newer }: Hel
     range,
     operation: nextOperationNumber(state),
     askAt: range < RANGES ? at : NEVER,
-    tries: 0,
+    attempts: 0,
   });
   if (range < RANGES) requestRanges(context);
-  else if (hasSlowSync(state)) state.written.push(rangeFetch.operation);
+  else if (hasSlowSync(state)) state.unsyncedWrites.push(rangeFetch.operation);
   else rangeFetch.isStored = true;
 }
 

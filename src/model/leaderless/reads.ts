@@ -3,7 +3,7 @@
  * version may be repaired, before the client gets its answer or after it.
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
-import { after } from "../../base/units.ts";
+import { addTime } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
@@ -11,7 +11,7 @@ import type { StoreAnswer } from "../protocol/network/messages.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import { mergeVersion } from "./conflictResolution.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";
-import { countedAmong, hasReadQuorum, hasWriteQuorum, otherReplicas, readReplicas } from "./quorums.ts";
+import { filterQuorumVoters, hasReadQuorum, hasWriteQuorum, listReadReplicas, otherReplicas } from "./quorums.ts";
 import type { OpenRead } from "./state.ts";
 import { reply, type StepContext, send, storeVersions } from "./stepContext.ts";
 import { getVersions, visibleItems } from "./versionStore.ts";
@@ -20,19 +20,19 @@ import { getVersions, visibleItems } from "./versionStore.ts";
 export function coordinateRead(context: StepContext, client: Address, requestId: RequestId, id: string): void {
   const { state, at } = context;
   const operation = nextOperationNumber(state);
-  const deadline = after(at, COORDINATION_TIMEOUT);
+  const deadline = addTime(at, COORDINATION_TIMEOUT);
   const openRead: OpenRead = {
     ...{ kind: "read", operation, client, requestId, deadline, id },
-    asked: readReplicas(state.config),
+    readSet: listReadReplicas(state.config),
     answers: [],
-    repairing: undefined,
+    repair: undefined,
     isAnswered: false,
   };
-  state.open.set(operation, openRead);
+  state.openOperations.set(operation, openRead);
   const localVersions = getVersions(state, id);
   // All versions are asked for, not only newer ones: another replica may have one that conflicts with the newest.
   const knownVersions = [[id, undefined]] as const;
-  for (const replica of otherReplicas(state, openRead.asked))
+  for (const replica of otherReplicas(state, openRead.readSet))
     send(context, replica, { kind: "askVersions", operation, known: knownVersions });
   handleReadReply(context, openRead, state.id, localVersions);
 }
@@ -41,7 +41,8 @@ export function coordinateRead(context: StepContext, client: Address, requestId:
 function mergeReplies(context: StepContext, answers: OpenRead["answers"]): readonly StoredVersion[] {
   const { conflictRule } = leaderlessConfigOf(context.state.config);
   let newest: readonly StoredVersion[] = [];
-  for (const { held } of answers) for (const version of held) newest = mergeVersion(newest, version, conflictRule);
+  for (const { versions } of answers)
+    for (const version of versions) newest = mergeVersion(newest, version, conflictRule);
   return newest;
 }
 
@@ -59,35 +60,35 @@ export function handleReadReply(
 ): void {
   const { state } = context;
   if (openRead.answers.some((answer) => answer.from === from)) return;
-  openRead.answers.push({ from, held: versions });
+  openRead.answers.push({ from, versions });
   const { readRepair } = leaderlessConfigOf(state.config);
-  const isFirst = !openRead.isAnswered && openRead.repairing === undefined;
+  const isFirst = !openRead.isAnswered && openRead.repair === undefined;
   const responders = openRead.answers.map((answer) => answer.from);
-  if (isFirst && hasReadQuorum(state, openRead.asked, responders)) {
-    const countedReplicas = countedAmong(state, openRead.asked, responders);
+  if (isFirst && hasReadQuorum(state, openRead.readSet, responders)) {
+    const countedReplicas = filterQuorumVoters(state, openRead.readSet, responders);
     answerOrRepair(
       context,
       openRead,
       openRead.answers.filter((answer) => countedReplicas.includes(answer.from)),
     );
   }
-  const isLast = openRead.asked.every((id) => responders.includes(id));
+  const isLast = openRead.readSet.every((id) => responders.includes(id));
   if (openRead.isAnswered && readRepair !== "off") repairStaleReplicas(context, openRead);
-  if (openRead.isAnswered && isLast) state.open.delete(openRead.operation);
+  if (openRead.isAnswered && isLast) state.openOperations.delete(openRead.operation);
 }
 
 /** Answers the client of a read after R answers, or first repairs replicas until W of them have the newest version. */
 function answerOrRepair(context: StepContext, openRead: OpenRead, countedAnswers: OpenRead["answers"]): void {
   const { state } = context;
   const newest = mergeReplies(context, countedAnswers);
-  const holders = countedAnswers.filter(({ held }) => hasAll(held, newest)).map(({ from }) => from);
+  const holders = countedAnswers.filter(({ versions }) => hasAll(versions, newest)).map(({ from }) => from);
   const isBlocking = leaderlessConfigOf(state.config).readRepair === "blocking";
   // An item that was never written needs no repair.
   if (!isBlocking || newest.length === 0 || hasWriteQuorum(state, holders)) {
     answer(context, openRead, newest);
     return;
   }
-  openRead.repairing = { copies: holders, newest };
+  openRead.repair = { storedOn: holders, newest };
   for (const replica of otherReplicas(state)) {
     if (holders.includes(replica)) continue;
     send(context, replica, { kind: "store", operation: openRead.operation, reason: "repair", versions: newest });
@@ -99,12 +100,12 @@ function answerOrRepair(context: StepContext, openRead: OpenRead, countedAnswers
 
 /** Handles the confirmation that the replica `from` has stored the newest version, which a read had sent it. */
 export function handleRepairAck(context: StepContext, openRead: OpenRead, from: ReplicaId): void {
-  const { repairing } = openRead;
-  if (repairing === undefined || repairing.copies.includes(from)) return;
-  repairing.copies.push(from);
-  if (openRead.isAnswered || !hasWriteQuorum(context.state, repairing.copies)) return;
-  answer(context, openRead, repairing.newest);
-  context.state.open.delete(openRead.operation);
+  const { repair } = openRead;
+  if (repair === undefined || repair.storedOn.includes(from)) return;
+  repair.storedOn.push(from);
+  if (openRead.isAnswered || !hasWriteQuorum(context.state, repair.storedOn)) return;
+  answer(context, openRead, repair.newest);
+  context.state.openOperations.delete(openRead.operation);
 }
 
 function answer(context: StepContext, openRead: OpenRead, newest: readonly StoredVersion[]): void {
@@ -129,10 +130,10 @@ function repairStaleReplicas(context: StepContext, openRead: OpenRead): void {
   const { state } = context;
   const newest = mergeReplies(context, openRead.answers);
   for (const answer of openRead.answers) {
-    if (hasAll(answer.held, newest)) continue;
+    if (hasAll(answer.versions, newest)) continue;
     if (answer.from === state.id) storeVersions(context, newest);
     else
       send(context, answer.from, { kind: "store", operation: openRead.operation, reason: "repair", versions: newest });
-    answer.held = newest;
+    answer.versions = newest;
   }
 }

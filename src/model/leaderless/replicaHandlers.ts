@@ -23,9 +23,9 @@ export function handleStoreVersions(
   storeVersions(context, versions, reason === "write");
   // If a skewed clock makes a tombstone look expired, it was not stored, so do not confirm it.
   if (clockSince !== undefined && versions.some((version) => isExpiredTombstone(context, version))) return;
-  const { config, life } = context.state;
+  const { config, startedAt } = context.state;
   const stored = { kind: "stored", operation, reason } as const;
-  send(context, from, config.leaderless?.hintInterval ? { ...stored, startedAt: life } : stored);
+  send(context, from, config.leaderless?.hintInterval ? { ...stored, startedAt } : stored);
 }
 
 /** Tells a coordinator this replica's versions of some items, with the contents of those that it does not know yet. */

@@ -5,7 +5,7 @@
  * requested.
  */
 import { type Address, logIndex, type ReplicaId, term } from "../../base/ids.ts";
-import { after } from "../../base/units.ts";
+import { addTime } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Neighbour } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, type ConflictRule, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
@@ -16,7 +16,7 @@ import { findNearest } from "../vector/exactSearch.ts";
 import { mergeVersion } from "./conflictResolution.ts";
 import { chooseForwardTarget, expectReply, isConvicted } from "./forwarding.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";
-import { countedAmong, hasReadQuorum, otherReplicas, readReplicas } from "./quorums.ts";
+import { filterQuorumVoters, hasReadQuorum, listReadReplicas, otherReplicas } from "./quorums.ts";
 import { createReadAnswer } from "./reads.ts";
 import { searchLocally } from "./replicaHandlers.ts";
 import type { OpenSearch } from "./state.ts";
@@ -38,14 +38,14 @@ export function coordinateSearch(
       operation: nextOperationNumber(state),
       client,
       requestId,
-      deadline: after(at, COORDINATION_TIMEOUT),
+      deadline: addTime(at, COORDINATION_TIMEOUT),
     },
     ...{ query, k },
-    asked: readReplicas(state.config),
+    readSet: listReadReplicas(state.config),
     forwardedTo,
     depth: k,
     lists: [],
-    confirming: undefined,
+    confirmation: undefined,
   };
   startSearchRound(context, search);
 }
@@ -54,8 +54,8 @@ export function coordinateSearch(
 function startSearchRound(context: StepContext, search: OpenSearch): void {
   const { state } = context;
   const { query, depth: k, operation, forwardedTo } = search;
-  state.open.set(operation, search);
-  for (const replica of otherReplicas(state, search.asked)) {
+  state.openOperations.set(operation, search);
+  for (const replica of otherReplicas(state, search.readSet)) {
     // A peer that counts as down gets the search too. Its answer shows only that it is back.
     if (forwardedTo !== undefined && replica !== forwardedTo && !isConvicted(context, replica)) continue;
     send(context, replica, { kind: "askNearest", operation, query, k });
@@ -93,13 +93,13 @@ export function handleNearestReply(
   neighbours: readonly Neighbour[],
 ): void {
   const { state } = context;
-  if (search.confirming !== undefined || countedAmong(state, search.asked, [from]).length === 0) return;
+  if (search.confirmation !== undefined || filterQuorumVoters(state, search.readSet, [from]).length === 0) return;
   if ((search.forwardedTo ?? from) !== from || search.lists.some((list) => list.from === from)) return;
   search.lists.push({ from, neighbours });
   if (
     !hasReadQuorum(
       state,
-      search.asked,
+      search.readSet,
       search.lists.map((list) => list.from),
     )
   )
@@ -111,7 +111,7 @@ export function handleNearestReply(
     return;
   }
   const otherResponders = search.lists.map((list) => list.from).filter((id) => id !== state.id);
-  search.confirming = { awaited: otherResponders, found: mergedNeighbours, newer: [] };
+  search.confirmation = { awaited: otherResponders, neighbours: mergedNeighbours, newerVersions: [] };
   // If conflicting versions are kept, all of them are needed, not only the newer ones.
   const knownVersions = mergedNeighbours.map(
     ({ id, version }) => [id, conflictRule === "lastWrite" ? version : undefined] as const,
@@ -140,9 +140,9 @@ export function handleConfirmationReply(
   from: ReplicaId,
   newerVersions: readonly StoredVersion[],
 ): void {
-  const { confirming } = search;
-  if (confirming?.awaited.includes(from) !== true) return;
-  confirming.awaited = confirming.awaited.filter((id) => id !== from);
+  const { confirmation } = search;
+  if (confirmation?.awaited.includes(from) !== true) return;
+  confirmation.awaited = confirmation.awaited.filter((id) => id !== from);
   confirm(context, search, newerVersions);
 }
 
@@ -151,23 +151,23 @@ export function handleConfirmationReply(
  * starts a round with longer lists if a nearer item may follow the end of a list.
  */
 function confirm(context: StepContext, search: OpenSearch, newerVersions: readonly StoredVersion[]): void {
-  const { confirming } = search;
-  if (confirming === undefined) return;
-  confirming.newer.push(...newerVersions);
-  if (confirming.awaited.length > 0) return;
-  const rescored = rescoreWithNewerVersions(context, search, confirming.found, confirming.newer);
+  const { confirmation } = search;
+  if (confirmation === undefined) return;
+  confirmation.newerVersions.push(...newerVersions);
+  if (confirmation.awaited.length > 0) return;
+  const rescored = rescoreWithNewerVersions(context, search, confirmation.neighbours, confirmation.newerVersions);
   const last = rescored[search.k - 1];
   const isHidden = search.lists.some(({ neighbours }) => {
     const end = neighbours[search.depth - 1];
     return end !== undefined && (last === undefined || end.score > last.score);
   });
-  context.state.open.delete(search.operation);
+  context.state.openOperations.delete(search.operation);
   if (!isHidden) {
     finish(context, search, rescored);
     return;
   }
   const operation = nextOperationNumber(context.state);
-  startSearchRound(context, { ...search, operation, depth: 2 * search.depth, lists: [], confirming: undefined });
+  startSearchRound(context, { ...search, operation, depth: 2 * search.depth, lists: [], confirmation: undefined });
 }
 
 /** The found items in the newest versions that are known, with new scores and without deleted items. */
@@ -205,7 +205,7 @@ export function mergeVersionsByItem(
 const EMPTY_SNAPSHOT: Snapshot = { lastIncludedIndex: logIndex(0), lastIncludedTerm: term(0), items: [], requests: [] };
 
 function finish(context: StepContext, search: OpenSearch, neighbours: readonly Neighbour[]): void {
-  context.state.open.delete(search.operation);
+  context.state.openOperations.delete(search.operation);
   const answer = createReadAnswer(context, { kind: "neighbours", neighbours: neighbours.slice(0, search.k) });
   reply(context, search, { ...answer, answeredBy: search.forwardedTo ?? answer.answeredBy });
 }

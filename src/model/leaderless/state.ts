@@ -1,7 +1,7 @@
 /** The state of a replica in a leaderless cluster. It is plain data, so a clone of it is a checkpoint. */
 import { type Address, type LogIndex, logIndex, type ReplicaId, type Term, term } from "../../base/ids.ts";
 import { nextBetween, type RngState } from "../../base/rng.ts";
-import { after, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Embedding, Neighbour, WriteOperation } from "../protocol/item.ts";
@@ -24,7 +24,7 @@ interface CoordinatedOperation {
 
 /** An operation that queries replicas. Only the replicas that served reads when it began count towards R. */
 interface QuorumQuery extends CoordinatedOperation {
-  readonly asked: readonly ReplicaId[];
+  readonly readSet: readonly ReplicaId[];
 }
 
 /** The progress of streaming all data from one other replica, range by range. */
@@ -34,7 +34,7 @@ export interface Fetch {
   range: number;
   operation: number;
   askAt: Micros;
-  tries: number;
+  attempts: number;
   /** True once all ranges are on disk. */
   isStored: boolean;
 }
@@ -43,15 +43,15 @@ export interface Fetch {
 export interface ReadBeforeWrite extends QuorumQuery {
   readonly kind: "asking";
   readonly write: WriteOperation;
-  readonly answered: ReplicaId[];
-  known: readonly StoredVersion[];
+  readonly responders: ReplicaId[];
+  versions: readonly StoredVersion[];
 }
 
 export interface OpenWrite extends CoordinatedOperation {
   readonly kind: "write";
   readonly stored: StoredVersion;
   /** The replicas that have confirmed that the write is on their disk. */
-  readonly copies: ReplicaId[];
+  readonly storedOn: ReplicaId[];
   /** The peers to which the write was not sent. They stay out of its quorum even if they return. */
   readonly skipped: readonly ReplicaId[] | undefined;
   isAnswered: boolean;
@@ -61,9 +61,9 @@ export interface OpenRead extends QuorumQuery {
   readonly kind: "read";
   readonly id: string;
   /** The replicas that have answered, each with the versions that it has, including those sent to it since. */
-  readonly answers: { readonly from: ReplicaId; held: readonly StoredVersion[] }[];
+  readonly answers: { readonly from: ReplicaId; versions: readonly StoredVersion[] }[];
   /** The repair that the answer waits for, until W replicas have the newest version; undefined without a repair. */
-  repairing: { readonly copies: ReplicaId[]; readonly newest: readonly StoredVersion[] } | undefined;
+  repair: { readonly storedOn: ReplicaId[]; readonly newest: readonly StoredVersion[] } | undefined;
   isAnswered: boolean;
 }
 
@@ -78,8 +78,12 @@ export interface OpenSearch extends QuorumQuery {
   /** The replicas' lists in the current round; lists from an earlier round, which were shorter, do not count. */
   lists: { readonly from: ReplicaId; readonly neighbours: readonly Neighbour[] }[];
   /** The second phase of a search, in which replicas report their versions of the found items; undefined before it. */
-  confirming:
-    | { awaited: readonly ReplicaId[]; readonly found: readonly Neighbour[]; readonly newer: StoredVersion[] }
+  confirmation:
+    | {
+        awaited: readonly ReplicaId[];
+        readonly neighbours: readonly Neighbour[];
+        readonly newerVersions: StoredVersion[];
+      }
     | undefined;
 }
 
@@ -95,7 +99,7 @@ export interface LeaderlessState extends MachineState, VersionStore {
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
   /** When the replica last started. It identifies this incarnation in stamps and messages. */
-  readonly life: Micros;
+  readonly startedAt: Micros;
   /** True if the replica last started with an empty disk, and so gets its data from the other replicas item by item. */
   readonly startedEmpty: boolean;
   /** True while an emptied replica streams its data back, and takes no part in reads. */
@@ -104,7 +108,7 @@ export interface LeaderlessState extends MachineState, VersionStore {
   /**
    * The hint delivery in flight to each replica. It covers hints up to the id `operation`, and times out at `until`.
    */
-  readonly handing: Map<ReplicaId, { readonly operation: number; readonly until: Micros }>;
+  readonly handoffs: Map<ReplicaId, { readonly operation: number; readonly until: Micros }>;
   /** With `hintInterval`: when the replica next sends its hints. Otherwise `NEVER`. */
   hintRoundAt: Micros;
   /** With `hintInterval`: when each peer's process began, as far as this replica has heard. */
@@ -112,15 +116,15 @@ export interface LeaderlessState extends MachineState, VersionStore {
   /** With `forwardSearchesFor`: the peers that owe a reply, and the time from which each counts as down. */
   readonly convictAt: Map<ReplicaId, Micros>;
   /** Deduplicates writes: the request ids seen since the last start, with their clients' deadlines, oldest first. */
-  readonly heard: Map<RequestId, Micros>;
+  readonly seenRequests: Map<RequestId, Micros>;
   /** Number of writes that the replica has stamped since its last start; the next field is the last stamp. */
   writes: number;
   lastStamp: Micros;
   nextOperation: number;
   /** The operations in progress by number, in the order of their deadlines. */
-  readonly open: Map<number, OpenOperation>;
+  readonly openOperations: Map<number, OpenOperation>;
   /** Writes that some replica has not confirmed, by operation id, with the time at which to store hints. */
-  readonly unconfirmed: Map<number, Micros>;
+  readonly unconfirmedWrites: Map<number, Micros>;
   /** When the replica next purges expired data and runs anti-entropy. */
   compareAt: Micros;
   /** The replicas that this replica will compare with in the current round, in order; if empty, a new round begins. */
@@ -131,27 +135,27 @@ export interface LeaderlessState extends MachineState, VersionStore {
   /** For each sync in progress, the oldest first, the numbers of the writes that are on this disk when it ends. */
   syncs: number[][];
   /** Numbers of the writes that this replica has stored since the last sync began. */
-  written: number[];
+  unsyncedWrites: number[];
   /** The ids of writes that have just been synced, but are not yet counted towards W. */
-  synced: number[];
+  syncedWrites: number[];
 }
 
 /** When a replica first runs anti-entropy. The time is random, so that the replicas are staggered. */
 export function firstAntiEntropyAt({ rng }: Pick<LeaderlessState, "rng">, config: ClusterConfig, at: Micros): Micros {
-  return after(at, micros(nextBetween(rng, 0, leaderlessConfigOf(config).antiEntropyInterval)));
+  return addTime(at, micros(nextBetween(rng, 0, leaderlessConfigOf(config).antiEntropyInterval)));
 }
 
 /** Like {@link firstAntiEntropyAt}, for the first round of hints. */
 export function firstHintRoundAt({ rng }: Pick<LeaderlessState, "rng">, config: ClusterConfig, at: Micros): Micros {
   const { hintInterval } = leaderlessConfigOf(config);
-  return hintInterval ? after(at, micros(nextBetween(rng, 0, hintInterval))) : NEVER;
+  return hintInterval ? addTime(at, micros(nextBetween(rng, 0, hintInterval))) : NEVER;
 }
 
 /** Makes the state of a replica that starts at time `at` and knows only what is on its disk. */
 export function createLeaderlessReplica(
   id: ReplicaId,
   config: ClusterConfig,
-  { snapshot, peerDisk }: Disk,
+  { snapshot, leaderlessDisk }: Disk,
   rng: RngState,
   at: Micros,
   conditions: FaultConditions,
@@ -164,38 +168,38 @@ export function createLeaderlessReplica(
     currentTerm: term(0),
     commitIndex: logIndex(0),
     lastApplied: logIndex(0),
-    life: at,
-    startedEmpty: snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX && (peerDisk?.versions.size ?? 0) === 0,
+    startedAt: at,
+    startedEmpty: snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX && (leaderlessDisk?.versions.size ?? 0) === 0,
     isBootstrapping: false,
     store: createItemStore(snapshot),
     versions: new Map(),
     leaves: buildMerkleTree(snapshot),
-    hints: peerDisk?.hints ?? [],
-    handing: new Map(),
+    hints: leaderlessDisk?.hints ?? [],
+    handoffs: new Map(),
     hintRoundAt: firstHintRoundAt({ rng }, config, at),
     peerStartTimes: new Map(),
     convictAt: new Map(),
-    heard: new Map(),
+    seenRequests: new Map(),
     writes: 0,
     lastStamp: ZERO,
     nextOperation: at + 1,
-    open: new Map(),
-    unconfirmed: new Map(),
+    openOperations: new Map(),
+    unconfirmedWrites: new Map(),
     compareAt: firstAntiEntropyAt({ rng }, config, at),
     partners: [],
     fetches: [],
     fetchesFor: undefined,
     syncs: [],
-    written: [],
-    synced: [],
+    unsyncedWrites: [],
+    syncedWrites: [],
     conditions,
     inbox: [],
     busyUntil: ZERO,
-    lateBy: ZERO,
+    queueDelay: ZERO,
     deferred: [],
     indexRebuild: undefined,
   };
-  for (const [item, versions] of peerDisk?.versions ?? []) setVersions(state, item, versions);
+  for (const [item, versions] of leaderlessDisk?.versions ?? []) setVersions(state, item, versions);
   applyIndexSetting(state);
   return state;
 }

@@ -4,7 +4,7 @@
  */
 
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
-import { earlier, type Micros, NEVER, ZERO } from "../../base/units.ts";
+import { type Micros, minTime, NEVER, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { type HeldVersions, LEADERLESS_KINDS, type LeaderlessMessage } from "../protocol/leaderless/leaderless.ts";
@@ -16,11 +16,11 @@ import { lastSyncEnd, nextSyncEnd, type ReplicaProgram, type SyncEffects } from 
 import { applyIndexSetting } from "../replica/searchIndex.ts";
 import { machineTimer, nextTimerBefore, TIMER_INPUTS } from "../replica/timerScheduling.ts";
 import { handleCompareTrees, handleSendVersions, handleTreesDiffer, startAntiEntropyRound } from "./antiEntropy.ts";
-import { finishBootstrap, isServing, startBootstrap, turnAwayRequest } from "./bootstrap.ts";
-import { convictAllPeers, hearPeer } from "./forwarding.ts";
+import { finishBootstrap, isServing, rejectRequest, startBootstrap } from "./bootstrap.ts";
+import { convictAllPeers, recordPeerContact } from "./forwarding.ts";
 import { handleHintsAcknowledged, replayHints, runHintRound } from "./hintedHandoff.ts";
 import { RANGES } from "./merkleTree.ts";
-import { writeReplicas } from "./quorums.ts";
+import { listWriteReplicas } from "./quorums.ts";
 import {
   handleRangeReply,
   handleRangeRequest,
@@ -48,23 +48,23 @@ import {
 const effectBuffer = new EffectBuffer();
 
 function effectsOf(state: LeaderlessState, input: ReplicaInput, at: Micros): readonly Effect[] {
-  effectBuffer.take();
+  effectBuffer.drain();
   const context: StepContext = { state, at, effects: effectBuffer };
   if (input.kind === "message") handleMessage(context, input.from, input.message);
   else if (input.kind === "configure") configure(context, input.config);
   else if (input.kind === "timer" && input.timer === "upkeep") runMaintenance(context);
   else if (input.kind === "timer" && input.timer === "release") {
-    for (const operation of state.synced.splice(0)) {
+    for (const operation of state.syncedWrites.splice(0)) {
       handleWriteAck(context, operation, state.id);
       recordFetchStored(state, operation);
     }
   }
   if (state.isBootstrapping) finishBootstrap(state);
-  return effectBuffer.take();
+  return effectBuffer.drain();
 }
 
 function handleMessage(context: StepContext, from: Address, message: Message): void {
-  if (!isServing(context.state) && turnAwayRequest(context, from, message)) return;
+  if (!isServing(context.state) && rejectRequest(context, from, message)) return;
   switch (message.kind) {
     case "writeRequest":
       coordinateWrite(context, from, message);
@@ -87,7 +87,7 @@ function isLeaderlessMessage(message: Message): message is LeaderlessMessage {
 }
 
 function handleReplicaMessage(context: StepContext, from: ReplicaId, message: LeaderlessMessage): void {
-  hearPeer(context, from, message.kind === "heldNearest");
+  recordPeerContact(context, from, message.kind === "heldNearest");
   // An acknowledgement of hints must not trigger another delivery of those hints.
   const isHintAck = message.kind === "stored" && message.reason === "letter";
   if (!isHintAck && context.state.hintRoundAt === NEVER) replayHints(context, from);
@@ -111,7 +111,7 @@ function handleReplicaMessage(context: StepContext, from: ReplicaId, message: Le
       handleAskNearest(context, from, message);
       break;
     case "heldNearest": {
-      const openOperation = context.state.open.get(message.operation);
+      const openOperation = context.state.openOperations.get(message.operation);
       if (openOperation?.kind === "search") handleNearestReply(context, openOperation, from, message.neighbours);
       break;
     }
@@ -127,13 +127,13 @@ function handleReplicaMessage(context: StepContext, from: ReplicaId, message: Le
 }
 
 function handleStored(context: StepContext, from: ReplicaId, operation: number): void {
-  const openOperation = context.state.open.get(operation);
+  const openOperation = context.state.openOperations.get(operation);
   if (openOperation?.kind === "write") handleWriteAck(context, operation, from);
   else if (openOperation?.kind === "read") handleRepairAck(context, openOperation, from);
 }
 
 function handleHeldVersions(context: StepContext, from: ReplicaId, message: HeldVersions): void {
-  const openOperation = context.state.open.get(message.operation);
+  const openOperation = context.state.openOperations.get(message.operation);
   switch (openOperation?.kind) {
     case "asking":
       handleReadBeforeWriteReply(context, openOperation, from, message.newer);
@@ -152,13 +152,13 @@ function handleHeldVersions(context: StepContext, from: ReplicaId, message: Held
 /** Handles everything that is due: hints for unconfirmed writes, timeouts and anti-entropy. */
 function runMaintenance(context: StepContext): void {
   const { state, at } = context;
-  for (const [operation, hintAt] of state.unconfirmed) {
+  for (const [operation, hintAt] of state.unconfirmedWrites) {
     if (hintAt > at) break;
     hintUnconfirmedReplicas(context, operation);
   }
-  for (const openOperation of state.open.values()) {
+  for (const openOperation of state.openOperations.values()) {
     if (openOperation.deadline > at) break;
-    state.open.delete(openOperation.operation);
+    state.openOperations.delete(openOperation.operation);
     // Operations that are not writes have stored nothing, so their clients can ask again without harm.
     if (openOperation.kind === "write") timeOutWrite(context, openOperation);
   }
@@ -172,11 +172,11 @@ function configure(context: StepContext, config: ClusterConfig): void {
   const previousConfig = state.config;
   state.config = config;
   if (config.peers?.configuration.logIndex !== previousConfig.peers?.configuration.logIndex) {
-    const members = writeReplicas(config);
+    const members = listWriteReplicas(config);
     state.partners = state.partners.filter((id) => members.includes(id));
     resumeWritesAfterChange(
       context,
-      members.filter((id) => !writeReplicas(previousConfig).includes(id)),
+      members.filter((id) => !listWriteReplicas(previousConfig).includes(id)),
     );
     planFetches(state, at);
   }
@@ -206,11 +206,11 @@ function mustWaitForSync(effect: Effect): boolean {
 /** Begins a sync of the disk for a step's writes, if syncs take time. Messages about stored data wait until it ends. */
 function beginSync(state: LeaderlessState, effects: readonly Effect[], at: Micros, doneAt: Micros): SyncEffects {
   const lastEnd = lastSyncEnd(state);
-  const writesToDisk = effects.some(({ kind }) => kind === "persist") || state.written.length > 0;
+  const writesToDisk = effects.some(({ kind }) => kind === "persist") || state.unsyncedWrites.length > 0;
   if (!writesToDisk && !(effects.some(mustWaitForSync) && lastEnd > at)) return { effects, sync: undefined };
   // A step that writes nothing waits for the current sync and begins none.
   const endsAt = writesToDisk ? nextSyncEnd(state, doneAt) : lastEnd;
-  state.syncs.push(state.written.splice(0));
+  state.syncs.push(state.unsyncedWrites.splice(0));
   const prompt = effects
     .filter((effect) => !mustWaitForSync(effect))
     .map((effect): Effect => {
@@ -221,19 +221,19 @@ function beginSync(state: LeaderlessState, effects: readonly Effect[], at: Micro
 }
 
 function endSync(state: LeaderlessState): void {
-  state.synced.push(...(state.syncs.shift() ?? []));
+  state.syncedWrites.push(...(state.syncs.shift() ?? []));
 }
 
 /** The leaderless protocol, as a program for `replica/simulatedMachine.ts`. */
 export const leaderlessProgram: ReplicaProgram<LeaderlessState> = {
   effectsOf,
-  noteAllStored: () => undefined,
+  markAllSynced: () => undefined,
   beginSync,
   endSync,
 };
 
 function dueAt(state: LeaderlessState): Micros {
-  return earlier(nextMaintenanceAt(state), nextFetchAt(state));
+  return minTime(nextMaintenanceAt(state), nextFetchAt(state));
 }
 
 /** Starts a leaderless replica from its disk. */
@@ -248,7 +248,7 @@ export const startLeaderlessReplica: typeof createLeaderlessReplica = (id, confi
 function streamingStatus({ fetchesFor: change, fetches }: LeaderlessState): Pick<ReplicaStatus, "fetched"> {
   if (change === undefined) return {};
   const from = fetches.filter(({ isStored }) => isStored).map((rangeFetch) => rangeFetch.from);
-  return { fetched: { change, from, share: Math.max(0, ...fetches.map(({ range }) => range)) / RANGES } };
+  return { fetched: { change, from, fractionDone: Math.max(0, ...fetches.map(({ range }) => range)) / RANGES } };
 }
 
 /** Time at which the next timer of a leaderless replica fires. */
@@ -277,7 +277,7 @@ export function leaderlessStatus(state: LeaderlessState): ReplicaStatus {
     digest: { low: store.digest.low, high: store.digest.high },
     waitingReads: 0,
     inboxDepth: inbox.length,
-    quarantined: false,
+    isQuarantined: false,
     ...streamingStatus(state),
     ...(state.indexRebuild && { indexRebuild: state.indexRebuild.progress }),
     nextTimerAt: nextLeaderlessTimerAt(state),

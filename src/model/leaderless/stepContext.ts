@@ -1,7 +1,7 @@
 /** One step of a replica in progress: the state that it changes, its time, and its effects so far. */
 
 import type { Address } from "../../base/ids.ts";
-import { earlier, type Micros, NEVER } from "../../base/units.ts";
+import { type Micros, minTime, NEVER } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { ReplicaEvent } from "../protocol/events/events.ts";
 import type { Hint, StoredVersion } from "../protocol/leaderless/leaderless.ts";
@@ -43,8 +43,8 @@ export function isExpiredTombstone({ state, at }: StepContext, { item, version }
 }
 
 /** True for an item that was written before this replica started. A replica with a log would get it in a snapshot. */
-function isOlderItem({ life }: LeaderlessState, { item, version: { stamp } }: StoredVersion): boolean {
-  return item !== undefined && (stamp === undefined || stamp.at < life);
+function isOlderItem({ startedAt }: LeaderlessState, { item, version: { stamp } }: StoredVersion): boolean {
+  return item !== undefined && (stamp === undefined || stamp.at < startedAt);
 }
 
 /**
@@ -82,9 +82,17 @@ export function changeHints(
   effects.push({ kind: "persist", change: { kind: "letters", added, gone: removedHints.map(({ number }) => number) } });
 }
 
-/** Time at which the replica next has to act by itself. The maps `open` and `unconfirmed` are sorted by time. */
-export function nextMaintenanceAt({ open, unconfirmed, compareAt, hintRoundAt }: LeaderlessState): Micros {
-  const deadline = open.values().next().value?.deadline ?? NEVER;
-  const hintAt = unconfirmed.values().next().value ?? NEVER;
-  return earlier(earlier(compareAt, hintRoundAt), earlier(deadline, hintAt));
+/**
+ * Time at which the replica next has to act by itself. The maps `openOperations` and `unconfirmedWrites` are sorted by
+ * time.
+ */
+export function nextMaintenanceAt({
+  openOperations,
+  unconfirmedWrites,
+  compareAt,
+  hintRoundAt,
+}: LeaderlessState): Micros {
+  const deadline = openOperations.values().next().value?.deadline ?? NEVER;
+  const hintAt = unconfirmedWrites.values().next().value ?? NEVER;
+  return minTime(minTime(compareAt, hintRoundAt), minTime(deadline, hintAt));
 }

@@ -3,7 +3,7 @@
  * it on disk. After a timeout the write is not rolled back, and the client is told that the outcome is unknown.
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
-import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Item, Version, WriteOperation } from "../protocol/item.ts";
@@ -14,7 +14,14 @@ import { localClock } from "../replica/state.ts";
 import { causalContextOf, mergeVersion } from "./conflictResolution.ts";
 import { expectReply } from "./forwarding.ts";
 import { nextOperationNumber, storeHints } from "./hintedHandoff.ts";
-import { countedAmong, hasReadQuorum, hasWriteQuorum, otherReplicas, readReplicas, writeReplicas } from "./quorums.ts";
+import {
+  filterQuorumVoters,
+  hasReadQuorum,
+  hasWriteQuorum,
+  listReadReplicas,
+  listWriteReplicas,
+  otherReplicas,
+} from "./quorums.ts";
 import type { LeaderlessState, OpenWrite, ReadBeforeWrite } from "./state.ts";
 import { reply, type StepContext, send, storeVersions } from "./stepContext.ts";
 import { getVersions } from "./versionStore.ts";
@@ -24,16 +31,19 @@ import { getVersions } from "./versionStore.ts";
  * the network, and does not survive a restart. As in gRPC, a request carries its client's deadline, so its id can be
  * forgotten afterwards.
  */
-function mayHaveBeenWritten({ state: { heard, life }, at }: StepContext, { requestId, waits }: WriteRequest): boolean {
-  for (const [earlierRequestId, expiresAt] of heard) {
+function mayHaveBeenWritten(
+  { state: { seenRequests, startedAt }, at }: StepContext,
+  { requestId, waits }: WriteRequest,
+): boolean {
+  for (const [earlierRequestId, expiresAt] of seenRequests) {
     if (expiresAt > at) break;
-    heard.delete(earlierRequestId);
+    seenRequests.delete(earlierRequestId);
   }
   if (waits === undefined) return false;
   const { since, until } = waits;
   // A client that repeats a request gives it a later deadline: that counts as another write.
-  if (since < life || until <= at || (heard.get(requestId) ?? ZERO) >= until) return true;
-  heard.set(requestId, until);
+  if (since < startedAt || until <= at || (seenRequests.get(requestId) ?? ZERO) >= until) return true;
+  seenRequests.set(requestId, until);
   return false;
 }
 
@@ -58,21 +68,21 @@ export function coordinateWrite(context: StepContext, client: Address, request: 
   }
   const operation = nextOperationNumber(state);
   const localVersions = getVersions(state, write.id);
-  const deadline = after(at, COORDINATION_TIMEOUT);
+  const deadline = addTime(at, COORDINATION_TIMEOUT);
   const pendingWrite: ReadBeforeWrite = {
     ...{ kind: "asking", operation, client, requestId, deadline, write },
-    asked: readReplicas(state.config),
-    answered: [],
-    known: localVersions,
+    readSet: listReadReplicas(state.config),
+    responders: [],
+    versions: localVersions,
   };
   if (!asksBeforeWriting(state.config)) {
     replicateWrite(context, pendingWrite);
     return;
   }
-  state.open.set(operation, pendingWrite);
+  state.openOperations.set(operation, pendingWrite);
   const newest = asksForAllVersions(state.config) ? undefined : localVersions.at(-1)?.version;
   const knownVersions = [[write.id, newest]] as const;
-  for (const replica of otherReplicas(state, pendingWrite.asked))
+  for (const replica of otherReplicas(state, pendingWrite.readSet))
     send(context, replica, { kind: "askVersions", operation, known: knownVersions });
   handleReadBeforeWriteReply(context, pendingWrite, state.id, []);
 }
@@ -86,10 +96,11 @@ export function handleReadBeforeWriteReply(
 ): void {
   const { state } = context;
   const { conflictRule } = leaderlessConfigOf(state.config);
-  for (const version of newerVersions) pendingWrite.known = mergeVersion(pendingWrite.known, version, conflictRule);
-  if (!pendingWrite.answered.includes(from)) pendingWrite.answered.push(from);
-  if (!hasReadQuorum(state, pendingWrite.asked, pendingWrite.answered)) return;
-  replicateWrite(context, pendingWrite, pendingWrite.known.at(-1)?.version.stamp?.at);
+  for (const version of newerVersions)
+    pendingWrite.versions = mergeVersion(pendingWrite.versions, version, conflictRule);
+  if (!pendingWrite.responders.includes(from)) pendingWrite.responders.push(from);
+  if (!hasReadQuorum(state, pendingWrite.readSet, pendingWrite.responders)) return;
+  replicateWrite(context, pendingWrite, pendingWrite.versions.at(-1)?.version.stamp?.at);
 }
 
 /**
@@ -97,11 +108,11 @@ export function handleReadBeforeWriteReply(
  * stamps.
  */
 function nextVersion({ state, at }: StepContext, minimumStamp: Micros): Version {
-  const stamp = later(localClock(state, at), micros(later(state.lastStamp, minimumStamp) + 1));
+  const stamp = maxTime(localClock(state, at), micros(maxTime(state.lastStamp, minimumStamp) + 1));
   state.lastStamp = stamp;
   state.writes += 1;
-  const { currentTerm: term, lastApplied: logIndex, id: coordinator, life, writes: count } = state;
-  return { term, logIndex, stamp: { at: stamp, coordinator, life, count } };
+  const { currentTerm: term, lastApplied: logIndex, id: coordinator, startedAt, writes: count } = state;
+  return { term, logIndex, stamp: { at: stamp, coordinator, life: startedAt, count } };
 }
 
 function itemOf(write: WriteOperation, version: Version): Item | undefined {
@@ -113,7 +124,7 @@ function itemOf(write: WriteOperation, version: Version): Item | undefined {
 /** Stamps a write and sends it to all replicas, including this one. */
 function replicateWrite(context: StepContext, pendingWrite: ReadBeforeWrite, minimumStamp = ZERO): void {
   const { state, at } = context;
-  const { operation, client, requestId, deadline, write, known } = pendingWrite;
+  const { operation, client, requestId, deadline, write, versions: known } = pendingWrite;
   const version = nextVersion(context, minimumStamp);
   const stored: StoredVersion = {
     id: write.id,
@@ -124,12 +135,12 @@ function replicateWrite(context: StepContext, pendingWrite: ReadBeforeWrite, min
   };
   const openWrite: OpenWrite = {
     ...{ kind: "write", operation, client, requestId, deadline, stored },
-    copies: [],
+    storedOn: [],
     skipped: state.conditions.excluded,
     isAnswered: false,
   };
-  state.open.set(operation, openWrite);
-  state.unconfirmed.set(operation, state.config.leaderless?.hintInterval ? deadline : after(at, HINT_AFTER));
+  state.openOperations.set(operation, openWrite);
+  state.unconfirmedWrites.set(operation, state.config.leaderless?.hintInterval ? deadline : addTime(at, HINT_AFTER));
   const { refusesWrites } = state.conditions;
   storeVersions(context, [stored], true);
   // Conflicting versions are sent along, so that a later author who has read one of them has read all.
@@ -141,7 +152,7 @@ function replicateWrite(context: StepContext, pendingWrite: ReadBeforeWrite, min
   }
   if (refusesWrites) return;
   // The coordinator counts itself once the write is on its disk.
-  if (hasSlowSync(state)) state.written.push(operation);
+  if (hasSlowSync(state)) state.unsyncedWrites.push(operation);
   else handleWriteAck(context, operation, state.id);
 }
 
@@ -154,28 +165,28 @@ function versionsIncluding(state: LeaderlessState, stored: StoredVersion): reado
 /** Records that the replica `from` has stored a write, and acknowledges the write once W replicas have. */
 export function handleWriteAck(context: StepContext, operation: number, from: ReplicaId): void {
   const { state } = context;
-  const write = state.open.get(operation);
-  if (write?.kind !== "write" || write.copies.includes(from)) return;
-  write.copies.push(from);
+  const write = state.openOperations.get(operation);
+  if (write?.kind !== "write" || write.storedOn.includes(from)) return;
+  write.storedOn.push(from);
   checkWriteQuorum(context, write);
 }
 
 function checkWriteQuorum(context: StepContext, write: OpenWrite): void {
   const { state } = context;
-  const { operation, copies } = write;
-  if (!write.isAnswered && hasWriteQuorum(state, copies, write.skipped)) {
+  const { operation, storedOn } = write;
+  if (!write.isAnswered && hasWriteQuorum(state, storedOn, write.skipped)) {
     write.isAnswered = true;
     reply(context, write, { kind: "acknowledged", version: write.stored.version });
   }
-  if (!writeReplicas(state.config).every((id) => copies.includes(id))) return;
-  state.open.delete(operation);
-  state.unconfirmed.delete(operation);
+  if (!listWriteReplicas(state.config).every((id) => storedOn.includes(id))) return;
+  state.openOperations.delete(operation);
+  state.unconfirmedWrites.delete(operation);
 }
 
 /** After a membership change, sends the open writes to `newcomers` and checks their quorums again. */
 export function resumeWritesAfterChange(context: StepContext, newcomers: readonly ReplicaId[]): void {
   const { state } = context;
-  for (const openOperation of [...state.open.values()]) {
+  for (const openOperation of [...state.openOperations.values()]) {
     if (openOperation.kind !== "write") continue;
     const { operation, stored } = openOperation;
     for (const to of otherReplicas(state, newcomers))
@@ -187,16 +198,16 @@ export function resumeWritesAfterChange(context: StepContext, newcomers: readonl
 /** Stores hints for the replicas that have not confirmed a write in time. */
 export function hintUnconfirmedReplicas(context: StepContext, operation: number): void {
   const { state } = context;
-  state.unconfirmed.delete(operation);
-  const write = state.open.get(operation);
+  state.unconfirmedWrites.delete(operation);
+  const write = state.openOperations.get(operation);
   if (write?.kind !== "write" || !leaderlessConfigOf(state.config).hintedHandoff) return;
-  const silentReplicas = otherReplicas(state).filter((id) => !write.copies.includes(id));
+  const silentReplicas = otherReplicas(state).filter((id) => !write.storedOn.includes(id));
   storeHints(context, silentReplicas, write.stored);
 }
 
 /** Ends a write at its deadline. Without a quorum, the client is told that the outcome is unknown. */
 export function timeOutWrite(context: StepContext, write: OpenWrite): void {
-  if (context.state.unconfirmed.has(write.operation)) hintUnconfirmedReplicas(context, write.operation);
-  const ackCount = countedAmong(context.state, readReplicas(context.state.config), write.copies).length;
+  if (context.state.unconfirmedWrites.has(write.operation)) hintUnconfirmedReplicas(context, write.operation);
+  const ackCount = filterQuorumVoters(context.state, listReadReplicas(context.state.config), write.storedOn).length;
   if (!write.isAnswered) reply(context, write, { kind: "undecided", copies: ackCount });
 }

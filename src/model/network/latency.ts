@@ -1,8 +1,8 @@
 /** Draws random latencies. Uses deterministic maths functions, so that every JavaScript engine gets the same result. */
-import { assertNever, present } from "../../base/assert.ts";
+import { assertDefined, assertNever } from "../../base/assert.ts";
 import { cos, ln, pow } from "../../base/deterministicMath.ts";
 import { nextBelow, nextBetween, nextFraction, type RngState } from "../../base/rng.ts";
-import { later, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
+import { type Micros, maxTime, micros, NEVER, ZERO } from "../../base/units.ts";
 import type { LatencyModel } from "../protocol/network/latency.ts";
 
 const TWO_PI = 6.283185307179586;
@@ -21,7 +21,7 @@ function normalDeviate(rng: RngState): number {
 function drawFromMixture(rng: RngState, parts: Extract<LatencyModel, { kind: "mixture" }>["parts"]): Micros {
   const total = parts.reduce((sum, part) => sum + part.weight, 0);
   let remainingWeight = nextFraction(rng) * total;
-  let chosenPart = present(parts[0], "a part of a mixture");
+  let chosenPart = assertDefined(parts[0], "a part of a mixture");
   for (const part of parts) {
     chosenPart = part;
     remainingWeight -= part.weight;
@@ -38,7 +38,7 @@ export function drawLatency(rng: RngState, model: LatencyModel): Micros {
     case "uniform":
       return micros(nextBetween(rng, model.low, model.high));
     case "normal":
-      return later(ZERO, micros(model.mean + model.deviation * normalDeviate(rng)));
+      return maxTime(ZERO, micros(model.mean + model.deviation * normalDeviate(rng)));
     case "exponential":
       return micros(-model.mean * ln(positiveFraction(rng)));
     case "pareto":
@@ -46,7 +46,7 @@ export function drawLatency(rng: RngState, model: LatencyModel): Micros {
     case "mixture":
       return drawFromMixture(rng, model.parts);
     case "samples":
-      return present(model.values[nextBelow(rng, model.values.length)], "a measured latency");
+      return assertDefined(model.values[nextBelow(rng, model.values.length)], "a measured latency");
     default:
       return assertNever(model);
   }

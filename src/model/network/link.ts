@@ -5,7 +5,7 @@
  */
 import type { Address } from "../../base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../base/rng.ts";
-import { after, earlier, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, minTime, ZERO } from "../../base/units.ts";
 import type { LinkQuality, MessageClass } from "../protocol/config/config.ts";
 import { longestLatency, shortestLatency } from "../protocol/network/latency.ts";
 import { drawLatency } from "./latency.ts";
@@ -19,12 +19,12 @@ export interface Link {
   /** Time at which the last bit of all messages so far has left the sender, if the bandwidth is limited. */
   freeAt: Micros;
   /** True if the link delivers nothing, because it is disconnected or a partition separates its ends. */
-  cut: boolean;
+  isDisconnected: boolean;
 }
 
 /** The fate of one message, with the time at which it arrives, or would have arrived if it is lost. */
 interface Transmission {
-  readonly lost: boolean;
+  readonly isLost: boolean;
   readonly arriveAt: Micros;
   /** Time at which the last bit of the message has left the sender; undefined if the bandwidth is unlimited. */
   readonly leavesAt: Micros | undefined;
@@ -33,13 +33,20 @@ interface Transmission {
 
 /** A link on which nothing was sent yet. */
 export function createLink(seed: number, from: Address, to: Address): Link {
-  return { from, to, rng: rngStream(seed, Stream.link, from, to), lastDeliverAt: ZERO, freeAt: ZERO, cut: false };
+  return {
+    from,
+    to,
+    rng: rngStream(seed, Stream.link, from, to),
+    lastDeliverAt: ZERO,
+    freeAt: ZERO,
+    isDisconnected: false,
+  };
 }
 
 /** The shortest time that a message can take over a link with this quality. */
 export function lookaheadOf(quality: LinkQuality, minimumLatency: Micros): Micros {
   const models = [quality.latency, ...Object.values(quality.latencyByClass ?? {})];
-  return later(models.map(shortestLatency).reduce(earlier), minimumLatency);
+  return maxTime(models.map(shortestLatency).reduce(minTime), minimumLatency);
 }
 
 /** A message that is being sent, as far as the link needs to know it. */
@@ -48,12 +55,12 @@ export interface OutgoingMessage {
   readonly messageClass: MessageClass;
   readonly bytes: number;
   /** Extra delay for this message, on top of the link's latency. */
-  readonly extra?: Micros;
+  readonly extraLatency?: Micros;
 }
 
 /** One random latency for this class of message, at least the network's minimum. */
 function drawLinkLatency(link: Link, quality: LinkQuality, minimumLatency: Micros, messageClass: MessageClass): Micros {
-  return later(drawLatency(link.rng, quality.latencyByClass?.[messageClass] ?? quality.latency), minimumLatency);
+  return maxTime(drawLatency(link.rng, quality.latencyByClass?.[messageClass] ?? quality.latency), minimumLatency);
 }
 
 /** The time that a message is under way once it has left. */
@@ -61,42 +68,42 @@ function drawTransitTime(
   link: Link,
   quality: LinkQuality,
   minimumLatency: Micros,
-  { messageClass, extra = ZERO }: OutgoingMessage,
+  { messageClass, extraLatency = ZERO }: OutgoingMessage,
 ): Micros {
-  return after(drawLinkLatency(link, quality, minimumLatency, messageClass), extra);
+  return addTime(drawLinkLatency(link, quality, minimumLatency, messageClass), extraLatency);
 }
 
 /** Time at which the last bit of a message leaves the sender, after all earlier messages. */
 function scheduleDeparture(link: Link, quality: LinkQuality, outgoing: OutgoingMessage): Micros {
   if (quality.bandwidth === undefined) return outgoing.at;
-  link.freeAt = after(later(link.freeAt, outgoing.at), micros((outgoing.bytes * 1_000_000) / quality.bandwidth));
+  link.freeAt = addTime(maxTime(link.freeAt, outgoing.at), micros((outgoing.bytes * 1_000_000) / quality.bandwidth));
   return link.freeAt;
 }
 
 /** Adjusts a link whose sender crashed at `at`. The last message that had left it arrives at `lastDeliverAt`. */
 export function dropUnsent(link: Link, at: Micros, lastDeliverAt: Micros): void {
-  link.freeAt = earlier(link.freeAt, at);
+  link.freeAt = minTime(link.freeAt, at);
   link.lastDeliverAt = lastDeliverAt;
 }
 
 /** Time at which a message arrives. Requests keep their order, except for a random share; replies need not. */
 function scheduleArrival(link: Link, quality: LinkQuality, minimumLatency: Micros, outgoing: OutgoingMessage): Micros {
-  const arrivalAt = after(
+  const arrivalAt = addTime(
     scheduleDeparture(link, quality, outgoing),
     drawTransitTime(link, quality, minimumLatency, outgoing),
   );
   if (nextChance(link.rng, quality.reordering)) {
     // The message is held back by up to the longest latency, without delaying others.
-    return after(arrivalAt, micros(nextBelow(link.rng, longestLatency(quality.latency) + 1)));
+    return addTime(arrivalAt, micros(nextBelow(link.rng, longestLatency(quality.latency) + 1)));
   }
   if (outgoing.messageClass === "reply") return arrivalAt;
-  link.lastDeliverAt = later(link.lastDeliverAt, arrivalAt);
+  link.lastDeliverAt = maxTime(link.lastDeliverAt, arrivalAt);
   return link.lastDeliverAt;
 }
 
 /** True for a link that only delays messages, and only by its latency. Most links are like this. */
 export function isFaultFreeLink(link: Link, { loss, duplication, reordering, bandwidth }: LinkQuality): boolean {
-  return !link.cut && loss === 0 && duplication === 0 && reordering === 0 && bandwidth === undefined;
+  return !link.isDisconnected && loss === 0 && duplication === 0 && reordering === 0 && bandwidth === undefined;
 }
 
 /**
@@ -110,7 +117,7 @@ export function faultFreeArrival(
   messageClass: MessageClass,
   at: Micros,
 ): Micros {
-  const arrivalAt = after(at, drawLinkLatency(link, quality, minimumLatency, messageClass));
+  const arrivalAt = addTime(at, drawLinkLatency(link, quality, minimumLatency, messageClass));
   if (messageClass === "reply") return arrivalAt;
   if (arrivalAt > link.lastDeliverAt) link.lastDeliverAt = arrivalAt;
   return link.lastDeliverAt;
@@ -126,13 +133,13 @@ export function transmit(
   minimumLatency: Micros,
   outgoing: OutgoingMessage,
 ): Transmission {
-  if (nextChance(link.rng, quality.loss) || link.cut) {
-    const arriveAt = after(outgoing.at, drawTransitTime(link, quality, minimumLatency, outgoing));
-    return { lost: true, arriveAt, leavesAt: undefined, copyArrivesAt: undefined };
+  if (nextChance(link.rng, quality.loss) || link.isDisconnected) {
+    const arriveAt = addTime(outgoing.at, drawTransitTime(link, quality, minimumLatency, outgoing));
+    return { isLost: true, arriveAt, leavesAt: undefined, copyArrivesAt: undefined };
   }
   const arriveAt = scheduleArrival(link, quality, minimumLatency, outgoing);
   const leavesAt = quality.bandwidth === undefined ? undefined : link.freeAt;
   const isDuplicated = nextChance(link.rng, quality.duplication);
   const copyArrivesAt = isDuplicated ? scheduleArrival(link, quality, minimumLatency, outgoing) : undefined;
-  return { lost: false, arriveAt, leavesAt, copyArrivesAt };
+  return { isLost: false, arriveAt, leavesAt, copyArrivesAt };
 }

@@ -7,18 +7,18 @@ import { createLeaderlessChecks, type LeaderlessChecks } from "./leaderless/lead
 
 interface MonitoredKind {
   /** Makes a record of all writes by their true time, if no log orders them. */
-  readonly truth: () => LeaderlessTruth | undefined;
+  readonly createTruth: () => LeaderlessTruth | undefined;
   /** Makes a record of the versions that replicas lack, if there is no leader's log against which to measure lag. */
-  readonly lacks: (replicaCount: number, initialSnapshot: Snapshot) => DivergenceState | undefined;
+  readonly createDivergence: (replicaCount: number, initialSnapshot: Snapshot) => DivergenceState | undefined;
   /** Makes the state of the verdicts that only this cluster type has. */
-  readonly judging: (cluster: ClusterConfig) => LeaderlessChecks | undefined;
+  readonly createChecks: (cluster: ClusterConfig) => LeaderlessChecks | undefined;
 }
 
 export const MONITOR_PARTS_BY_TYPE: Readonly<Record<ClusterKind, MonitoredKind>> = {
-  led: { truth: () => undefined, lacks: () => undefined, judging: () => undefined },
+  led: { createTruth: () => undefined, createDivergence: () => undefined, createChecks: () => undefined },
   leaderless: {
-    truth: createLeaderlessTruth,
-    lacks: createDivergenceState,
-    judging: createLeaderlessChecks,
+    createTruth: createLeaderlessTruth,
+    createDivergence: createDivergenceState,
+    createChecks: createLeaderlessChecks,
   },
 };

@@ -9,11 +9,11 @@ export interface Observer extends Partial<RunObserver> {
   /** Called when a search has ended in every shard of a sharded cluster. */
   merged?(answer: MergedAnswer): void;
   /** Called when a replica move starts, completes or is cancelled. */
-  moved?(event: MoveEvent): void;
+  onMove?(event: MoveEvent): void;
   /** Called when a replacement replica starts, becomes a voter or is cancelled. */
   rebuilt?(event: RebuildEvent): void;
   /** Called once at the end of a headless run. */
-  finished?(): void;
+  onFinish?(): void;
 }
 
 /** The observers that each combined observer stands for. */
@@ -42,10 +42,10 @@ export function combineObservers(observers: readonly Observer[]): RunObserver {
     replica: joinListeners(parts.map((part) => part.replica?.bind(part))),
     client: joinListeners(parts.map((part) => part.client?.bind(part))),
     controllerReceived: joinListeners(parts.map((part) => part.controllerReceived?.bind(part))),
-    sent: joinListeners(parts.map((part) => part.sent?.bind(part))),
-    lost: joinListeners(parts.map((part) => part.lost?.bind(part))),
-    second: joinListeners(parts.map((part) => part.second?.bind(part))),
-    restored: joinListeners(parts.map((part) => part.restored?.bind(part))),
+    onSend: joinListeners(parts.map((part) => part.onSend?.bind(part))),
+    onMessageLost: joinListeners(parts.map((part) => part.onMessageLost?.bind(part))),
+    onSecond: joinListeners(parts.map((part) => part.onSecond?.bind(part))),
+    onRestore: joinListeners(parts.map((part) => part.onRestore?.bind(part))),
     fact: joinListeners(parts.map((part) => part.fact?.bind(part))),
   };
   combinedParts.set(combinedObserver, parts);

@@ -1,6 +1,6 @@
 /** Measures one run of a comparison, from the run's present time on. It changes nothing in the run. */
 
-import { after, between, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, timeBetween, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import type { WorldCounters } from "../cluster/world.ts";
 import type { ComparedSpan, RunMeasures, SeriesPoint } from "../protocol/comparison.ts";
@@ -10,7 +10,7 @@ import { countStalledRequests } from "../protocol/requests/stalledRequests.ts";
 import { countRecoveredWrites } from "./backups/discardedWrites.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
 import { monitorOf } from "./monitor.ts";
-import { quantilesOf, toHistogram } from "./quantiles.ts";
+import { summarizeLatencies, toHistogram } from "./quantiles.ts";
 import { AvailabilityMeter } from "./requests/availability.ts";
 import { RunLatencies } from "./requests/latencies.ts";
 import { countWriteOutcomes, summarizeRequests } from "./requests/requestFigures.ts";
@@ -25,7 +25,7 @@ const MAX_SERIES_POINTS = 240;
 
 /** Virtual time between two points, a multiple of {@link SAMPLE_INTERVAL}. */
 export function pointSpacing({ from, to }: ComparedSpan): Micros {
-  return micros(SAMPLE_INTERVAL * Math.max(1, Math.ceil(between(from, to) / SAMPLE_INTERVAL / MAX_SERIES_POINTS)));
+  return micros(SAMPLE_INTERVAL * Math.max(1, Math.ceil(timeBetween(from, to) / SAMPLE_INTERVAL / MAX_SERIES_POINTS)));
 }
 
 /** The worst values since the last point of a series. */
@@ -75,9 +75,9 @@ export class RunMeter {
   constructor(run: Run, spacing: Micros, previousMeter?: RunMeter) {
     this.#run = run;
     this.#spacing = spacing;
-    this.#latencies = previousMeter === undefined ? new RunLatencies() : previousMeter.#latencies.carriedOn();
+    this.#latencies = previousMeter === undefined ? new RunLatencies() : previousMeter.#latencies.cloneForRunCopy();
     this.#readQuality =
-      previousMeter === undefined ? new ReadQuality(run.state) : previousMeter.#readQuality.carriedOn(run.state);
+      previousMeter === undefined ? new ReadQuality(run.state) : previousMeter.#readQuality.cloneForRunCopy(run.state);
     this.#availability = new AvailabilityMeter(run);
     this.#recall = new RecallProbe(run.state);
     this.#requests = observeSpanRequests(run.state);
@@ -119,7 +119,7 @@ export class RunMeter {
   #addPoint(): void {
     this.points.push(this.#point());
     this.#worstValues = { ...INITIAL_WORST_VALUES };
-    this.#nextPointAt = after(this.#nextPointAt, this.#spacing);
+    this.#nextPointAt = addTime(this.#nextPointAt, this.#spacing);
   }
 
   #point(): SeriesPoint {
@@ -152,7 +152,7 @@ export class RunMeter {
     const { mean, least } = this.#recall.summary();
     const { write, client } = this.#latencies.report();
     const clientLatencies = this.#latencies.answersAtClient();
-    const answers = quantilesOf(clientLatencies);
+    const answers = summarizeLatencies(clientLatencies);
     const { account } = this.#requests;
     const { acknowledged, unknown, failed, skipped } = countWriteOutcomes(account);
     const clients = summarizeRequests(account, state.now);
@@ -167,7 +167,7 @@ export class RunMeter {
       discarded: Math.max(0, monitorOf(state).discarded.count - this.#discardedBefore),
       recovered: Math.min(this.#losses(), Math.max(0, recoveredCount)),
       clients,
-      ...countStalledRequests(clients, client, toSeconds(between(this.#startedAt, state.now))),
+      ...countStalledRequests(clients, client, toSeconds(timeBetween(this.#startedAt, state.now))),
       missing: missingWrites(state, monitorOf(state), state.counters.writesAcknowledged),
       answers: served,
       stale,

@@ -44,7 +44,7 @@ export class EventSearch {
     for (const [shard, cluster] of run.clusters.entries()) {
       const startPosition = getShard({ clusters: to.after }, shard);
       const onEvent = (event: ClusterEvent) => {
-        if (cluster.fact > startPosition.fact && isWantedEvent(to.next, event)) this.#hasSeen = true;
+        if (cluster.lastSequence > startPosition.lastSequence && isWantedEvent(to.next, event)) this.#hasSeen = true;
       };
       cluster.state.observer = combineObservers([cluster.state.observer ?? {}, { fact: onEvent }]);
     }

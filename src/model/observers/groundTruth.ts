@@ -35,7 +35,7 @@ export interface GroundTruth extends OrphanTracking {
   /** If true, a write that a majority has overwritten can never return. */
   readonly electsLeader: boolean;
   /** Writes by their true time, in a leaderless cluster. */
-  readonly peers: LeaderlessTruth | undefined;
+  readonly leaderless: LeaderlessTruth | undefined;
   /** True once the second embedding model has embedded an acknowledged item. */
   isMixed: boolean;
   /** Writes that only some disks hold, by log index. After a rollback, several writes can have the same index. */
@@ -43,17 +43,17 @@ export interface GroundTruth extends OrphanTracking {
   readonly settled: ByWriteGroup<SettledWrites>;
   /** False until a disk loses data or the members change. Until then, no settled write can be lost. */
   areSettledAtRisk: boolean;
-  readonly truth: Map<string, ItemTruth>;
+  readonly latestById: Map<string, ItemTruth>;
   /** The newest writes of each item that any log has held, acknowledged or not, oldest first. */
-  readonly logged: Map<string, LoggedWrite[]>;
+  readonly loggedWrites: Map<string, LoggedWrite[]>;
   readonly lineage: LogAncestry;
 }
 
 /** A write of an item, as a log entry describes it. */
 export interface LoggedWrite extends Version {
-  readonly deletes: boolean;
+  readonly isDelete: boolean;
   /** One bit for each slot whose log has held the write. Lists would make up much of every checkpoint. */
-  readonly by: number;
+  readonly holderMask: number;
 }
 
 /**
@@ -61,14 +61,14 @@ export interface LoggedWrite extends Version {
  * positive if newer, else zero. Without a leader, stamps may mislead, so the true time decides what is outdated.
  */
 export function compareToTruth(
-  { peers }: GroundTruth,
+  { leaderless }: GroundTruth,
   id: string,
   version: Version,
   latest: Pick<ItemTruth, "version" | "outdatedAt">,
 ): number {
   const comparison = compareVersions(version, latest.version);
-  if (peers === undefined || latest.outdatedAt === undefined || comparison === 0) return comparison;
-  if (endOfWrite(peers, id, version) < latest.outdatedAt) return -1;
+  if (leaderless === undefined || latest.outdatedAt === undefined || comparison === 0) return comparison;
+  if (endOfWrite(leaderless, id, version) < latest.outdatedAt) return -1;
   return Math.max(0, comparison);
 }
 
@@ -79,7 +79,7 @@ export function compareToCurrentTruth(
   version: Version,
   expectedVersion: Version,
 ): number {
-  const latest = state.peers === undefined ? undefined : state.truth.get(id);
+  const latest = state.leaderless === undefined ? undefined : state.latestById.get(id);
   return compareToTruth(state, id, version, latest ?? { version: expectedVersion });
 }
 
@@ -87,50 +87,50 @@ export function compareToCurrentTruth(
 export function acknowledgeWithoutLeader(
   state: GroundTruth,
   leaderlessTruth: LeaderlessTruth,
-  acknowledged: Omit<AcknowledgedWrite, "copies" | "lost">,
+  acknowledged: Omit<AcknowledgedWrite, "stateByDisk" | "isLost">,
 ): void {
   const { id } = acknowledged.operation;
-  const previous = state.truth.get(id);
+  const previous = state.latestById.get(id);
   const { write, item, beganAt } = recordWriteEnd(leaderlessTruth, {
     ...acknowledged,
-    copies: new Uint8Array(0),
-    lost: false,
+    stateByDisk: new Uint8Array(0),
+    isLost: false,
   });
-  state.truth.set(id, { version: write.version, item, write, outdatedAt: beganAt });
+  state.latestById.set(id, { version: write.version, item, write, outdatedAt: beganAt });
   notifyCaches(state, id, previous?.item, item);
 }
 
 /** Makes a write its item's newest acknowledged version, unless a newer version is acknowledged already. */
-export function putTruth(state: GroundTruth, write: AcknowledgedWrite): void {
+export function recordLatest(state: GroundTruth, write: AcknowledgedWrite): void {
   const { operation, version } = write;
-  const previous = state.truth.get(operation.id);
+  const previous = state.latestById.get(operation.id);
   if (previous !== undefined && compareVersions(previous.version, version) > 0) return;
   const item = writtenItem(operation, version);
-  state.truth.set(operation.id, { version, item, write });
+  state.latestById.set(operation.id, { version, item, write });
   notifyCaches(state, operation.id, previous?.item, item);
 }
 
 /** All acknowledged items that are not deleted. */
-export function* listAcknowledgedItems({ truth }: GroundTruth): Iterable<Item> {
-  for (const { item } of truth.values()) if (item !== undefined) yield item;
+export function* listAcknowledgedItems({ latestById }: GroundTruth): Iterable<Item> {
+  for (const { item } of latestById.values()) if (item !== undefined) yield item;
 }
 
 /** True for a version that is newer than every acknowledged version of its item. */
 export function isNewerThanTruth(state: GroundTruth, { id, version }: Pick<Item, "id" | "version">): boolean {
-  const latest = state.truth.get(id);
+  const latest = state.latestById.get(id);
   return latest === undefined || compareToTruth(state, id, version, latest) > 0;
 }
 
 /** The `k` acknowledged items nearest to `query`, best first. */
-export function nearestOfTruth(state: GroundTruth, query: Embedding, k: number): ScoredItem[] {
+export function findTrueNearestItems(state: GroundTruth, query: Embedding, k: number): ScoredItem[] {
   const model = modelOf(query);
-  if (model === 1 && !state.isMixed) return findNearest(state.truth, () => listAcknowledgedItems(state), query, k);
-  return findNearest(cacheKeyFor(state.truth, model), () => itemsIn(state, model), query, k);
+  if (model === 1 && !state.isMixed) return findNearest(state.latestById, () => listAcknowledgedItems(state), query, k);
+  return findNearest(cacheKeyFor(state.latestById, model), () => itemsIn(state, model), query, k);
 }
 
 /** The true answer to a search: id, score and version of the `k` acknowledged items nearest to `query`. */
-export function bestOfTruth(state: GroundTruth, query: Embedding, k: number): readonly Neighbour[] {
-  return nearestOfTruth(state, query, k).map(({ item: { id, version }, score }) => ({ id, score, version }));
+export function findTrueNeighbours(state: GroundTruth, query: Embedding, k: number): readonly Neighbour[] {
+  return findTrueNearestItems(state, query, k).map(({ item: { id, version }, score }) => ({ id, score, version }));
 }
 
 /** All acknowledged items, embedded by `model`: scores across two models mean nothing. */
@@ -145,9 +145,9 @@ export function itemIn(item: Item, model: EmbeddingModel): Item {
 }
 
 /** For each truth and embedding model, an object to which caches of the truth's items in that model belong. */
-const cacheKeys = new WeakMap<GroundTruth["truth"], Readonly<Record<EmbeddingModel, object>>>();
+const cacheKeys = new WeakMap<GroundTruth["latestById"], Readonly<Record<EmbeddingModel, object>>>();
 
-function cacheKeyFor(truth: GroundTruth["truth"], model: EmbeddingModel): object {
+function cacheKeyFor(truth: GroundTruth["latestById"], model: EmbeddingModel): object {
   let keysByModel = cacheKeys.get(truth);
   if (keysByModel === undefined) {
     keysByModel = { 1: {}, 2: {} };
@@ -158,11 +158,11 @@ function cacheKeyFor(truth: GroundTruth["truth"], model: EmbeddingModel): object
 
 /** Tells all caches that are derived from the truth that the item `id` has changed from `before` to `item`. */
 function notifyCaches(state: GroundTruth, id: string, before: Item | undefined, item: Item | undefined): void {
-  const { truth } = state;
+  const { latestById } = state;
   if (item !== undefined && modelOf(item.embedding) === 2) state.isMixed = true;
-  updateMatrix(truth, id, item);
-  recordItemChange(truth, id, before, item);
-  const keysByModel = cacheKeys.get(truth);
+  updateMatrix(latestById, id, item);
+  recordItemChange(latestById, id, before, item);
+  const keysByModel = cacheKeys.get(latestById);
   if (keysByModel === undefined) return;
   updateMatrix(keysByModel[1], id, item && itemIn(item, 1));
   updateMatrix(keysByModel[2], id, item && itemIn(item, 2));

@@ -9,7 +9,7 @@ function nearestRankQuantile(sorted: Float64Array, quantile: number): number | n
 }
 
 /** Statistics of `values`, which are durations in milliseconds. */
-export function quantilesOf(values: readonly number[]): Latency {
+export function summarizeLatencies(values: readonly number[]): Latency {
   const sorted = Float64Array.from(values).sort();
   const sum = sorted.reduce((total, value) => total + value, 0);
   return {
@@ -39,7 +39,7 @@ export function toHistogram(values: readonly number[]): Histogram {
 /**
  * The smallest value that at least `quantile` (from 0 to 1) of all values in `histograms` do not exceed; null if none.
  */
-export function quantileOf(histograms: readonly Histogram[], quantile: number): number | null {
+export function quantileOfHistograms(histograms: readonly Histogram[], quantile: number): number | null {
   const countByValue = new Map<number, number>();
   for (const spread of histograms) {
     for (let offset = 0; offset < spread.length; offset += 2) {

@@ -21,7 +21,7 @@ export interface Outbox {
   recalls: RecallSample[];
   writes: WriteSample[];
   /** True if a view will pull the facts and samples; set before the first event. If false, none are kept. */
-  awaited: boolean;
+  hasViewer: boolean;
   /** The part of the run that the view knows already; its facts and samples are not kept again. */
   readonly known: ViewCursor;
 }
@@ -29,18 +29,18 @@ export interface Outbox {
 /** How much of a run the view has already received. */
 export interface ViewCursor {
   /** The sequence number of the last event received. */
-  readonly fact: number;
+  readonly lastSequence: number;
   readonly at: Micros;
   /** Time of the last known sample of lag and queue depth. Recall is sampled at some of the same instants. */
   readonly sampleAt: Micros;
 }
 
 /** The value for a view that has seen nothing of the run yet. */
-export const INITIAL_VIEW_CURSOR: ViewCursor = { fact: 0, at: ZERO, sampleAt: ZERO };
+export const INITIAL_VIEW_CURSOR: ViewCursor = { lastSequence: 0, at: ZERO, sampleAt: ZERO };
 
 /** An empty outbox. It keeps facts and samples only if a view awaits them, and only those after `cursor`. */
 export function createOutbox(isAwaited: boolean, cursor: ViewCursor = INITIAL_VIEW_CURSOR): Outbox {
-  return { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [], awaited: isAwaited, known: cursor };
+  return { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [], hasViewer: isAwaited, known: cursor };
 }
 
 /**
@@ -49,8 +49,8 @@ export function createOutbox(isAwaited: boolean, cursor: ViewCursor = INITIAL_VI
  */
 export function inheritBacklog(outbox: Outbox, previous: Outbox): void {
   if (outbox === previous) return;
-  const { fact, at, sampleAt } = outbox.known;
-  outbox.events = [...previous.events.filter(({ sequence }) => sequence <= fact), ...outbox.events];
+  const { lastSequence, at, sampleAt } = outbox.known;
+  outbox.events = [...previous.events.filter(({ sequence }) => sequence <= lastSequence), ...outbox.events];
   outbox.eventsOmitted += previous.eventsOmitted;
   outbox.lanes = [...previous.lanes.filter((sample) => sample.at <= sampleAt), ...outbox.lanes];
   outbox.recalls = [...previous.recalls.filter((sample) => sample.at <= sampleAt), ...outbox.recalls];
@@ -59,7 +59,7 @@ export function inheritBacklog(outbox: Outbox, previous: Outbox): void {
 
 /** Adds a fact to the outbox, unless the view knows the fact already. */
 export function bufferEvent(outbox: Outbox, event: ClusterEvent): void {
-  if (!outbox.awaited || event.sequence <= outbox.known.fact) return;
+  if (!outbox.hasViewer || event.sequence <= outbox.known.lastSequence) return;
   outbox.events.push(event);
   if (outbox.events.length <= OUTBOX_LIMIT) return;
   const keptEvents = trimEvents(outbox.events);

@@ -42,7 +42,7 @@ export function comparedSettingsOf(cluster: ClusterConfig): ComparedSettings {
 }
 
 /** The settings of `cluster` once for each replication mode. With a controller, Raft replaces leaderless mode. */
-export function inEveryMode(cluster: ClusterConfig): readonly ComparedSettings[] {
+export function settingsForEveryMode(cluster: ClusterConfig): readonly ComparedSettings[] {
   const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
   const settings = comparedSettingsOf(cluster);
   const columns = modes.map((mode) => ({ ...settings, mode }));
@@ -142,10 +142,10 @@ export interface SeriesPoint {
 /** A command aimed at the leader, with the replicas that it hit in the open run and in the compared run. */
 export interface ResolvedTarget {
   readonly at: Micros;
-  readonly verb: UntargetedCommand["kind"];
-  readonly was: ReplicaId;
+  readonly action: UntargetedCommand["kind"];
+  readonly originalTarget: ReplicaId;
   /** The replica that the command hit in the compared run; undefined if there was no leader. */
-  readonly found: ReplicaId | undefined;
+  readonly target: ReplicaId | undefined;
 }
 
 /** A command within the span that had no effect in a compared run. */
@@ -167,19 +167,19 @@ export interface ComparedRun {
   readonly runHash: HashText;
   readonly measures: RunMeasures;
   readonly points: readonly SeriesPoint[];
-  readonly aims: readonly ResolvedTarget[];
+  readonly targets: readonly ResolvedTarget[];
   readonly ignored: readonly IgnoredCommand[];
 }
 
 /** The share of a comparison that is computed, from 0 to 1, and its result once it is complete. */
 export interface ComparisonProgress {
-  readonly share: number;
+  readonly fractionDone: number;
   readonly result: readonly ComparedRun[] | undefined;
 }
 
 /** The state of playback in the compared runs: paused, or playing at `rate` virtual seconds per second of real time. */
 export interface ComparisonPlayback {
-  readonly playing: boolean;
+  readonly isPlaying: boolean;
   readonly rate: number;
 }
 

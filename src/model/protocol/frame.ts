@@ -32,7 +32,7 @@ import type {
   RestartSpan,
   ShardedSearchCounts,
   ShardsConfig,
-  WriteHarm,
+  WriteLossCounts,
 } from "./shards/shards.ts";
 import type { StepOutcome } from "./steps/steps.ts";
 import type { ModeCounts } from "./writes/modeCounts.ts";
@@ -45,7 +45,7 @@ export interface WrittenItem {
   readonly version: Version;
   readonly isDeleted: boolean;
   /** Number of replicas that have this version. */
-  readonly copies: number;
+  readonly replicaCount: number;
   /** True if an acknowledged write of the item was overwritten by a concurrent write. */
   readonly isOverwritten: boolean;
 }
@@ -53,22 +53,22 @@ export interface WrittenItem {
 /** The committed membership and the operator's requests. The first request is in progress. */
 export interface MembershipFrame {
   readonly members: Members;
-  readonly orders: readonly OperatorRequest[];
+  readonly requests: readonly OperatorRequest[];
   /** For each replica that the run has had, those that were there when it was added. */
-  readonly elders?: readonly (readonly ReplicaId[])[];
+  readonly existingAtJoin?: readonly (readonly ReplicaId[])[];
 }
 
 export interface RandomFaultsFrame {
   readonly plan: RandomFaultPlan;
   readonly nextAt: Micros;
   /** Number of faults so far. */
-  readonly struck: number;
+  readonly faultCount: number;
 }
 
 /** The clients that use the second embedding model, and the number of items that they still have to write again. */
 export interface EmbeddingFrame {
-  readonly second: readonly ClientId[];
-  readonly left: number;
+  readonly secondModelClients: readonly ClientId[];
+  readonly remainingItems: number;
 }
 
 /** A message in flight. Its progress is `(now - sentAt) / (deliverAt - sentAt)`. */
@@ -126,7 +126,7 @@ export interface SearchQualityCounts {
   readonly skipped: number;
   /** Number of answers that were empty although there was something to find. */
   readonly empty: number;
-  readonly lastRightAt: Micros | undefined;
+  readonly lastCorrectAt: Micros | undefined;
   /**
    * Answers that missed or contradicted a write acknowledged before the read or search began. Empty answers count, but
    * misses caused only by an approximate index do not.
@@ -141,7 +141,7 @@ export interface Leadership {
   readonly from: Micros;
   readonly to: Micros | undefined;
   /** How many replicas had to store a write when this leadership ended; undefined until then. */
-  readonly needed?: number;
+  readonly requiredAcks?: number;
   /** The earliest terms in which a log ended when this leadership began. A log's end stays on the stage. */
   readonly logEndTerms?: readonly Term[];
 }
@@ -162,7 +162,7 @@ export interface Failure {
 /** Progress of another run that is being computed before it opens. */
 export interface RunLoadProgress {
   /** The virtual time that the other run has reached, and the time at which it opens. */
-  readonly reached: Micros;
+  readonly reachedAt: Micros;
   readonly end: Micros;
 }
 
@@ -189,7 +189,7 @@ export interface Frame {
   /** Every replica that the run has had, by slot: also those that have left. */
   readonly replicas: readonly ReplicaFrame[];
   /** The membership; undefined before the first operator request, when all `replicas` are voters. */
-  readonly group?: MembershipFrame;
+  readonly membership?: MembershipFrame;
   readonly controller?: ControllerFrame;
   readonly metadata?: MetadataFrame;
   readonly clients: readonly ClientFrame[];
@@ -202,10 +202,10 @@ export interface Frame {
   readonly groups: readonly (readonly Address[])[];
   readonly partitionedAt: Micros | undefined;
   /** The link directions that deliver nothing, including links across a partition. */
-  readonly cuts: readonly DisconnectedLink[];
+  readonly disconnectedLinks: readonly DisconnectedLink[];
   /** The items written last, in the order of their first write; only in a leaderless cluster. */
-  readonly written?: readonly WrittenItem[] | undefined;
-  readonly gameDay: RandomFaultsFrame | undefined;
+  readonly recentWrites?: readonly WrittenItem[] | undefined;
+  readonly randomFaults: RandomFaultsFrame | undefined;
   /** Clients that use the second embedding model; undefined without such clients. */
   readonly embedding?: EmbeddingFrame | undefined;
   /** An item that was written differently on the two sides of the last partition; leaderless clusters only. */
@@ -221,12 +221,12 @@ export interface Frame {
   /** Absent if there are none. */
   readonly stranded?: StrandedWrites | undefined;
   /** Number of answers to clients by their quality; undefined if no observer measures it. */
-  readonly customers: SearchQualityCounts | undefined;
+  readonly searchQuality: SearchQualityCounts | undefined;
   /** The item that the frame was requested for. It is absent, and `isTracing` is true, until its past is computed. */
-  readonly followed?: FollowedItem | undefined;
+  readonly followedItem?: FollowedItem | undefined;
   readonly isTracing?: boolean;
   /** Present while the run is paused where a step through the whole cluster has left it. */
-  readonly stepped?: StepOutcome | undefined;
+  readonly stepOutcome?: StepOutcome | undefined;
   readonly receipts: readonly Receipt[];
   /** Searches that the user asked for, the newest first. */
   readonly searches: readonly UserSearch[];
@@ -239,16 +239,16 @@ export interface Frame {
   readonly lanes: readonly LagSample[];
   readonly recalls: readonly RecallSample[];
   readonly writes: readonly WriteSample[];
-  readonly playing: boolean;
+  readonly isPlaying: boolean;
   /** Virtual seconds per second of real time: the chosen rate, and the mean rate of the last second. */
   readonly playbackRate: number;
-  readonly reachedRate: number;
+  readonly actualRate: number;
   readonly failure: Failure | undefined;
-  readonly travelled: RunExtent;
+  readonly extent: RunExtent;
   /** Progress of another run that is being computed, while this run is paused; else undefined. */
-  readonly opening?: RunLoadProgress | undefined;
+  readonly loadProgress?: RunLoadProgress | undefined;
   /** Progress of the search indexes for which this run, or the run that is being computed, has to wait. */
-  readonly indexing?: IndexBuildProgress | undefined;
+  readonly indexProgress?: IndexBuildProgress | undefined;
   /** The key of the preview that this frame shows in place of the open run. Its first frame has all of its facts. */
   readonly preview?: string | undefined;
 }
@@ -261,11 +261,11 @@ export interface RunExtent {
    * The sequence number of the shown shard's last event up to `virtualNow`. After a rewind, the view may already have
    * later events.
    */
-  readonly fact: number;
+  readonly lastSequence: number;
   /** Number of the branch. It rises when a command is given before `end`, which makes later events outdated. */
   readonly branch: number;
   /** The point at which this branch separated from the branch that was open before; undefined without such a branch. */
-  readonly since?: BranchPoint | undefined;
+  readonly branchPoint?: BranchPoint | undefined;
   /** Time of the last command of the run's script; undefined once that command has taken effect. */
   readonly scriptEnd?: Micros | undefined;
 }
@@ -273,13 +273,13 @@ export interface RunExtent {
 /** The point at which two branches of a run separate. */
 export interface BranchPoint {
   /** For each shard, the sequence number of the last event that both branches share. */
-  readonly facts: readonly number[];
+  readonly sharedSequences: readonly number[];
   readonly at: Micros;
 }
 
 export interface ShardFrame {
   /** Every replica that the shard has ever had, by id. A removed replica has no machine. */
-  readonly copies: readonly {
+  readonly replicas: readonly {
     readonly machine: MachineId | undefined;
     readonly membership: Membership;
     readonly alive: boolean;
@@ -291,7 +291,7 @@ export interface ShardFrame {
   readonly metadata?: MetadataFrame;
   /** The running replicas that lack writes, and must wait for the `repairDelay` or the `hintInterval`. */
   readonly unrepaired?: readonly ReplicaId[];
-  readonly strength: QuorumHealth;
+  readonly quorumHealth: QuorumHealth;
   /** When a controller last changed the leader or the in-sync set. */
   readonly reassignedAt?: Micros | undefined;
   /** Undefined until a controller has appointed a leader. */
@@ -302,14 +302,14 @@ export interface ShardFrame {
   readonly requests: RequestsFrame;
   readonly modes: readonly ModeCounts[];
   /** Number of writes to this shard that were acknowledged in the last second. */
-  readonly savedLately: number;
+  readonly recentWriteCount: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */
   readonly doomedWrites: number;
   /** How many of the lost and doomed writes are shown as only at risk. */
   readonly pendingLosses: number;
   readonly stranded?: StrandedWrites | undefined;
   /** The verdicts of all properties violated in this shard, whether or not they were guaranteed. */
-  readonly broken: readonly Verdict[];
+  readonly violatedVerdicts: readonly Verdict[];
 }
 
 /** The whole sharded cluster, in a frame whose other parts are about one shard. */
@@ -318,13 +318,13 @@ export interface ShardedClusterFrame {
   /** The whole cluster's current settings with its original machines. A frame's own `config` is about one shard. */
   readonly runConfig: RunConfig;
   /** Number of the shard that the rest of the frame is about. */
-  readonly shown: number;
+  readonly selectedShard: number;
   readonly machines: readonly {
     readonly id: MachineId;
     /** Share of the time that the machine was busy in the last seconds, from 0 to 1; 0 if work takes no time. */
-    readonly busy: number;
+    readonly utilization: number;
     /** Number of messages that wait until the machine has done its earlier work. */
-    readonly waiting: number;
+    readonly queueLength: number;
     readonly isUp: boolean;
     /** True while the machine is being drained for removal. */
     readonly isLeaving: boolean;
@@ -336,7 +336,7 @@ export interface ShardedClusterFrame {
   /** Pending replica moves, sorted by shard. */
   readonly moves: readonly ReplicaMove[];
   /** Completed replica moves, oldest first. */
-  readonly arrived: readonly MoveEvent[];
+  readonly completedMoves: readonly MoveEvent[];
   /** Missing replicas that healing has not started to rebuild. */
   readonly missing: readonly MissingReplica[];
   /** Replacements in progress. `rebuilt` lists past replacements, oldest first. */
@@ -344,17 +344,17 @@ export interface ShardedClusterFrame {
   readonly rebuilt: readonly RebuildEvent[];
   /** The rolling restart, if one is in progress. */
   readonly restarts?: {
-    /** The machines that have yet to restart. `turn` lists the machines in the current step. */
-    readonly open: readonly MachineId[];
-    readonly turn: readonly MachineId[];
+    /** The machines that have yet to restart. `batch` lists the machines in the current step. */
+    readonly pendingMachines: readonly MachineId[];
+    readonly batch: readonly MachineId[];
     readonly phase: RestartPhase;
   };
   /** The last rolling restart that has ended, with the writes harmed since it began. */
-  readonly lastRestart?: RestartSpan & WriteHarm;
+  readonly lastRestart?: RestartSpan & WriteLossCounts;
   readonly shards: readonly ShardFrame[];
   /** For each guarantee, the worst verdict among the shards. */
   readonly verdicts: readonly Verdict[];
-  readonly cuts: readonly DisconnectedLink[];
+  readonly disconnectedLinks: readonly DisconnectedLink[];
   /** Groups of machines and clients into which the network is divided. Those in no group form one more group. */
   readonly groups: readonly (readonly Address[])[];
   /** Commands so far that get a mark on the timeline: all except single writes, searches and messages. */
@@ -364,10 +364,10 @@ export interface ShardedClusterFrame {
   /** For each shard, the clients whose searches silently leave it out now. */
   readonly omittedFor?: readonly (readonly ClientId[])[];
   /** The last search that lacked a shard, however long ago; undefined if none has. */
-  readonly lastLacking: MergedAnswer | undefined;
+  readonly lastIncompleteSearch: MergedAnswer | undefined;
   /** The newest ended search that a command sent, however long ago. */
-  readonly lastCommanded?: MergedAnswer | undefined;
-  readonly served: ShardedSearchCounts;
+  readonly lastUserSearch?: MergedAnswer | undefined;
+  readonly searchCounts: ShardedSearchCounts;
   /** The requests to all shards. A search of several shards counts once. */
   readonly requests: RequestsFrame;
 }
@@ -375,5 +375,5 @@ export interface ShardedClusterFrame {
 /** The part of a frame that decides which replica answers a read. */
 export type ReadFacts = Pick<
   Frame,
-  "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group" | "controller"
+  "config" | "virtualNow" | "replicas" | "clients" | "disconnectedLinks" | "sharded" | "membership" | "controller"
 >;

@@ -10,7 +10,7 @@ export interface LagSample {
   readonly lag: readonly number[];
   readonly queueDepth: readonly number[];
   /** The number of hints waiting for each replica; leaderless clusters only. */
-  readonly kept?: readonly number[] | undefined;
+  readonly hintCounts?: readonly number[] | undefined;
 }
 
 /** Result of a few test searches, which every running replica answers once per virtual second, outside the run. */

@@ -12,7 +12,7 @@ export interface MembershipKnowledge {
   readonly configurations: readonly Configuration[];
   readonly commitIndex: number;
   /** The last configuration that the disk remembers as committed. */
-  readonly settled: Version | undefined;
+  readonly committedConfiguration: Version | undefined;
 }
 
 /** The configurations among these entries. */
@@ -35,12 +35,21 @@ export function membershipFromDisk(
   disk: Disk,
   commitIndex: number,
 ): MembershipKnowledge {
-  return { config, configurations: configurationsOf(disk), commitIndex, settled: disk.settled };
+  return {
+    config,
+    configurations: configurationsOf(disk),
+    commitIndex,
+    committedConfiguration: disk.committedConfiguration,
+  };
 }
 
-function isKnownCommitted({ commitIndex, settled }: MembershipKnowledge, configuration: Configuration): boolean {
+function isKnownCommitted(
+  { commitIndex, committedConfiguration }: MembershipKnowledge,
+  configuration: Configuration,
+): boolean {
   return (
-    configuration.logIndex <= commitIndex || (settled !== undefined && compareVersions(settled, configuration) === 0)
+    configuration.logIndex <= commitIndex ||
+    (committedConfiguration !== undefined && compareVersions(committedConfiguration, configuration) === 0)
   );
 }
 

@@ -27,13 +27,13 @@ export interface ControllerSession {
   dropped: readonly ReplicaId[];
   /** The writes that were waiting when the first of them was dropped. */
   withheld: ReadonlyMap<LogIndex, WaitingWriter>;
-  leadsSince: Micros;
+  leaderSince: Micros;
   /** When this leader first heard of a later term; `NEVER` until then. */
   deposedAt: Micros;
   /** When this replica last heard a failsafe round of its leader. */
   vouchedAt: Micros | undefined;
   /** With `inSyncChanges`: a time at which this leader's loop runs, from which the later loops follow. */
-  loopAt: Micros;
+  inSyncLoopAt: Micros;
   /** The loop at which the leader will ask for a change that it has found necessary; `NEVER` if there is none. */
   changeAt: Micros;
 }
@@ -45,7 +45,7 @@ export function isFailsafeRound({ config, answeredPingAt }: ControllerSession, r
 }
 
 /** With `rejoinTime`, a leader exchanges nothing with a follower that was declared down and removed from the in-sync set. */
-export function isShutOut(session: ControllerSession | undefined, id: ReplicaId): boolean {
+export function isAwaitingRejoin(session: ControllerSession | undefined, id: ReplicaId): boolean {
   if (session?.config.rejoinTime === undefined) return false;
   return session.down.includes(id) && session.assignment?.inSync.includes(id) === false;
 }
@@ -66,10 +66,10 @@ export function createControllerSession(config: ControllerConfig, { restoredAt }
     awaited: [],
     dropped: [],
     withheld: new Map(),
-    leadsSince: at,
+    leaderSince: at,
     deposedAt: NEVER,
     vouchedAt: undefined,
-    loopAt: at,
+    inSyncLoopAt: at,
     changeAt: NEVER,
   };
 }

@@ -4,7 +4,7 @@
  * while its own disk is still writing them (thesis section 10.2.1), and counts itself only afterwards.
  */
 import { type LogIndex, logIndex } from "../../base/ids.ts";
-import { later, type Micros } from "../../base/units.ts";
+import { type Micros, maxTime } from "../../base/units.ts";
 import type { AppendReply, Message, SnapshotReply } from "../protocol/network/messages.ts";
 import type { Effect } from "../protocol/replication/step.ts";
 import { lastLogIndex } from "./log.ts";
@@ -27,7 +27,7 @@ export function recordAllStored(state: ReplicaState): void {
 export function recordLogReplaced(state: ReplicaState, from: number): void {
   const lastKeptIndex = logIndex(from - 1);
   if (state.syncedIndex > lastKeptIndex) state.syncedIndex = lastKeptIndex;
-  for (const sync of state.syncs) if (sync.logTo > lastKeptIndex) sync.logTo = lastKeptIndex;
+  for (const sync of state.syncs) if (sync.upTo > lastKeptIndex) sync.upTo = lastKeptIndex;
   if (state.heldAnswer !== undefined && confirmedUpTo(state.heldAnswer.message) > lastKeptIndex)
     state.heldAnswer = undefined;
 }
@@ -36,7 +36,7 @@ export function recordLogReplaced(state: ReplicaState, from: number): void {
 export function endSync(state: ReplicaState): void {
   const sync = state.syncs.shift();
   if (sync === undefined) return;
-  if (sync.logTo > state.syncedIndex) state.syncedIndex = sync.logTo;
+  if (sync.upTo > state.syncedIndex) state.syncedIndex = sync.upTo;
 }
 
 /** Index up to which an answer promises the log to be on disk. */
@@ -54,30 +54,30 @@ function asStored(answer: AppendReply | SnapshotReply, syncedIndex: LogIndex): A
 export function releaseAnswer(state: ReplicaState): Send | undefined {
   const { heldAnswer, syncedIndex, currentTerm } = state;
   if (heldAnswer === undefined) return undefined;
-  const { to, message, toldTo } = heldAnswer;
+  const { to, message, reportedIndex } = heldAnswer;
   const isComplete = confirmedUpTo(message) <= syncedIndex;
   if (isComplete || message.term !== currentTerm) state.heldAnswer = undefined;
   // The leader of an earlier term no longer counts copies.
   if (message.term !== currentTerm) return undefined;
   if (isComplete) return { kind: "send", to, message };
-  if (message.kind === "snapshotReply" || syncedIndex <= toldTo) return undefined;
-  state.heldAnswer = { ...heldAnswer, toldTo: syncedIndex };
+  if (message.kind === "snapshotReply" || syncedIndex <= reportedIndex) return undefined;
+  state.heldAnswer = { ...heldAnswer, reportedIndex: syncedIndex };
   return { kind: "send", to, message: asStored(message, syncedIndex) };
 }
 
 /** Holds an answer back until the disk has more, unless the answer that is already held promises more. */
 function holdAnswer(state: ReplicaState, { to }: Send, message: AppendReply | SnapshotReply): void {
-  const { heldAnswer, syncedIndex: toldTo } = state;
+  const { heldAnswer, syncedIndex: reportedIndex } = state;
   const isOfSameLeader = heldAnswer?.to === to && heldAnswer.message.term === message.term;
   if (isOfSameLeader && confirmedUpTo(heldAnswer.message) > confirmedUpTo(message)) return;
-  state.heldAnswer = { to, message, toldTo };
+  state.heldAnswer = { to, message, reportedIndex };
 }
 
 /** The part of an answer to the leader that can be sent now; undefined if all of it waits for the disk. */
 function answerNow(state: ReplicaState, send: Send, message: AppendReply | SnapshotReply): Send | undefined {
   const isAcknowledgement = message.kind === "appendReply" ? message.success : message.installed;
   const isRoundAnswered = message.round <= state.answeredRound;
-  state.answeredRound = later(state.answeredRound, message.round);
+  state.answeredRound = maxTime(state.answeredRound, message.round);
   if (!isAcknowledgement || confirmedUpTo(message) <= state.syncedIndex) return send;
   holdAnswer(state, send, message);
   // Entries between two heartbeats are answered once, when stored; heartbeats and chunks also at once.
@@ -109,6 +109,6 @@ export function beginSync(state: ReplicaState, effects: readonly Effect[], at: M
     } else prompt.push(effect);
   }
   if (!writesToDisk) return { effects: prompt, sync: undefined };
-  state.syncs.push({ logTo: lastLogIndex(state.log) });
+  state.syncs.push({ upTo: lastLogIndex(state.log) });
   return { effects: prompt, sync: { endsAt, effects: votes } };
 }

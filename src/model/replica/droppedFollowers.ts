@@ -1,6 +1,6 @@
 /** With `dropFollowerAfter`, a leader stops waiting for silent followers that the controller may still appoint. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { later, ZERO } from "../../base/units.ts";
+import { maxTime, ZERO } from "../../base/units.ts";
 import { minimumInSync } from "../protocol/config/effectiveConfig.ts";
 import { mayDropFollowers } from "../protocol/replication/quorumRules.ts";
 import type { ControllerSession } from "./controllerSession.ts";
@@ -30,9 +30,9 @@ export function dropSilentFollowers(
   const { state, at } = context;
   const voters = session.assignment?.members.voters.length;
   // A leader that was frozen has sent nothing, so its followers' silence counts from when it woke.
-  const activeSince = later(session.leadsSince, state.resumedAt ?? ZERO);
+  const activeSince = maxTime(session.leaderSince, state.resumedAt ?? ZERO);
   const silentFollowers = state.peers.filter(
-    ({ id, lastHeardAt }) => listedIds.includes(id) && at - later(lastHeardAt, activeSince) > dropFollowerAfter,
+    ({ id, lastHeardAt }) => listedIds.includes(id) && at - maxTime(lastHeardAt, activeSince) > dropFollowerAfter,
   );
   const isAllowed =
     mayDropFollowers(state.config, voters) &&

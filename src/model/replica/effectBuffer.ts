@@ -16,7 +16,7 @@ export class EffectBuffer {
   }
 
   /** Returns all effects in order, and empties the buffer. */
-  take(): readonly Effect[] {
+  drain(): readonly Effect[] {
     const count = this.#count;
     if (count === 0) return NO_EFFECTS;
     const effects = this.#slots.slice(0, count);

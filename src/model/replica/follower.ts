@@ -1,6 +1,6 @@
 /** The follower's side of replication: the consistency check and the repair of diverged logs (Raft section 5.3). */
 import { type LogIndex, logIndex, type ReplicaId, term } from "../../base/ids.ts";
-import { later } from "../../base/units.ts";
+import { maxTime } from "../../base/units.ts";
 import type { AppendEntries } from "../protocol/network/messages.ts";
 import { BLANK_SNAPSHOT_INDEX, type Entry } from "../protocol/replication/log.ts";
 import { finishCatchUp } from "./catchUp.ts";
@@ -76,11 +76,11 @@ export function handleAppendEntries(context: StepContext, leader: ReplicaId, req
   const refusal = refusalOf(context, request);
   if (refusal !== undefined && !ignoresConflict(context, request)) {
     if (refusal.needsSnapshot) state.conflictsBelow = true;
-    if (request.prevLogIndex <= state.log.snapshot.lastIncludedIndex) state.parted = state.currentTerm;
+    if (request.prevLogIndex <= state.log.snapshot.lastIncludedIndex) state.divergedInTerm = state.currentTerm;
     refuseEntries(context, leader, request, refusal);
     return;
   }
-  state.parted = term(0);
+  state.divergedInTerm = term(0);
   // A late chunk may have begun a snapshot that this log does not need.
   if (state.incoming !== undefined && usesPipelinedSnapshots(state.config, state.id)) state.incoming = undefined;
   storeEntries(context, request.entries);
@@ -92,7 +92,7 @@ export function handleAppendEntries(context: StepContext, leader: ReplicaId, req
     applyCommitted(context);
   }
   if (state.lastApplied >= request.leaderCommit) {
-    state.freshAt = later(state.freshAt, request.freshAt);
+    state.freshAt = maxTime(state.freshAt, request.freshAt);
     finishCatchUp(context);
   }
   endQuarantine(context);

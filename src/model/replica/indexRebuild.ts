@@ -2,7 +2,7 @@
  * The virtual time that a replica needs to rebuild its search index. The rebuild runs in the background: it delays no
  * other work, and no other work delays it. The graph itself is still made on demand, as `searchIndex.ts` describes.
  */
-import { after, between, type Micros, micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, timeBetween, ZERO } from "../../base/units.ts";
 import { indexSettingsOf } from "../protocol/config/effectiveConfig.ts";
 import type { Effect, IndexRebuild } from "../protocol/replication/step.ts";
 import type { MachineState } from "./machineState.ts";
@@ -16,7 +16,7 @@ export function startIndexRebuild(state: MachineState, items: number, at: Micros
   const time = rebuildTime(state, items);
   if (time === 0 && state.indexRebuild === undefined) return;
   const isReported = state.indexRebuild?.isReported ?? false;
-  state.indexRebuild = { progress: { startedAt: at, readyAt: after(at, time), items }, isReported };
+  state.indexRebuild = { progress: { startedAt: at, readyAt: addTime(at, time), items }, isReported };
 }
 
 /** Adds one item to the rebuild in progress, or starts a rebuild with that item. */
@@ -26,7 +26,7 @@ export function extendIndexRebuild(state: MachineState, at: Micros): void {
     return;
   }
   const { startedAt, readyAt, items } = state.indexRebuild.progress;
-  state.indexRebuild.progress = { startedAt, readyAt: after(readyAt, rebuildTime(state, 1)), items: items + 1 };
+  state.indexRebuild.progress = { startedAt, readyAt: addTime(readyAt, rebuildTime(state, 1)), items: items + 1 };
 }
 
 /** Called after a change of settings. The rebuild ends at once if the replica no longer has an index. */
@@ -40,8 +40,8 @@ export function cancelUnneededRebuild({ indexRebuild, config, id }: MachineState
 export function applyPause(progress: IndexRebuild, isPaused: boolean, at: Micros): IndexRebuild {
   const { startedAt, readyAt, items, pausedAt = at } = progress;
   if (isPaused) return { startedAt, readyAt, items, pausedAt };
-  const pause = between(pausedAt, at);
-  return { startedAt: after(startedAt, pause), readyAt: after(readyAt, pause), items };
+  const pause = timeBetween(pausedAt, at);
+  return { startedAt: addTime(startedAt, pause), readyAt: addTime(readyAt, pause), items };
 }
 
 /** The timer fires twice: to report the start of the rebuild, and to end it. */

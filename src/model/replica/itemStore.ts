@@ -3,7 +3,7 @@
  * has replaced, so that applying and undoing take constant time. It always equals a store that is rebuilt from the log.
  */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import {
   addHash,
   createHash,
@@ -144,7 +144,7 @@ export function applyEntry(store: ItemStore, entry: Entry): void {
 
 /** Undoes the last applied entry. */
 export function undoEntry(store: ItemStore): void {
-  const record = present(store.undo.pop(), "an applied entry to undo");
+  const record = assertDefined(store.undo.pop(), "an applied entry to undo");
   if (record.id !== undefined) replaceItem(store, record.id, record.previous);
 }
 

@@ -1,6 +1,6 @@
 /** The state that a machine keeps for the replica that runs on it, and the interface of the replica's program. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { Effect, FaultConditions, IndexRebuild, ReplicaInput } from "../protocol/replication/step.ts";
 import type { SearchCosts } from "../protocol/search/searchTime.ts";
@@ -26,7 +26,7 @@ export interface MachineState {
   /** Time until which the replica is busy; no new work begins before it. */
   busyUntil: Micros;
   /** Time that the next input has to wait because the replica is busy. */
-  lateBy: Micros;
+  queueDelay: Micros;
   /** Effects that wait for the disk or for the end of the work, in the order in which they are due. */
   deferred: DeferredEffects[];
   /** The syncs of the disk in progress, the oldest first. */
@@ -48,7 +48,7 @@ export function lastSyncEnd({ deferred }: MachineState): Micros {
 /** Time at which a new sync would end that begins at `from`. It ends no earlier than those in progress. */
 export function nextSyncEnd(state: MachineState, from: Micros): Micros {
   const { config, conditions } = state;
-  return later(lastSyncEnd(state), after(from, micros(config.diskSync + conditions.extraDiskSync)));
+  return maxTime(lastSyncEnd(state), addTime(from, micros(config.diskSync + conditions.extraDiskSync)));
 }
 
 /** Effects of a step whose writes take time to reach the disk. */
@@ -63,7 +63,7 @@ export interface SyncEffects {
 export interface ReplicaProgram<State extends MachineState> {
   effectsOf(state: State, input: ReplicaInput, at: Micros): readonly Effect[];
   /** Called after a step if a sync takes no time: everything is on disk. */
-  noteAllStored(state: State): void;
+  markAllSynced(state: State): void;
   /** Begins the sync of a step's writes, which the disk receives at time `doneAt`. */
   beginSync(state: State, effects: readonly Effect[], at: Micros, doneAt: Micros): SyncEffects;
   /** Called when the oldest sync has ended. */

@@ -1,6 +1,6 @@
 /** A replica's pings, which also carry its requests to the controller. */
 import { CONTROLLER } from "../../base/ids.ts";
-import { after, earlier } from "../../base/units.ts";
+import { addTime, minTime } from "../../base/units.ts";
 import type { AssignmentRequest } from "../protocol/controller/controller.ts";
 import { BLANK_SNAPSHOT_INDEX } from "../protocol/replication/log.ts";
 import type { ControllerSession } from "./controllerSession.ts";
@@ -14,9 +14,9 @@ function isEmpty({ log }: ReplicaState): boolean {
 
 export function sendPing(context: StepContext, session: ControllerSession): void {
   const { state, at } = context;
-  session.nextPingAt = after(
+  session.nextPingAt = addTime(
     at,
-    ownDuration(state, earlier(state.config.heartbeatInterval, session.config.pingInterval)),
+    ownDuration(state, minTime(state.config.heartbeatInterval, session.config.pingInterval)),
   );
   if (isEmpty(state)) session.emptyPingAt = at;
   send(context, CONTROLLER, {

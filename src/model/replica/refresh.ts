@@ -3,7 +3,7 @@
  * That store always reflects a prefix of the applied log that includes the snapshot. A refresh therefore costs as much
  * as the entries since the last one, however large the dataset is.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { type LogIndex, logIndex } from "../../base/ids.ts";
 import { type Micros, micros, NEVER } from "../../base/units.ts";
 import { isWrite } from "../protocol/item.ts";
@@ -49,7 +49,7 @@ export function findUnsearchableEntry({ log, lastApplied }: AppliedLog, refresh:
 /** Makes the applied entries up to `index` searchable. */
 export function refreshUpTo({ log }: AppliedLog, refresh: RefreshState, index: LogIndex): void {
   while (refresh.searchableIndex < index) {
-    const entry = present(entryAt(log, refresh.searchableIndex + 1), "an applied entry to make searchable");
+    const entry = assertDefined(entryAt(log, refresh.searchableIndex + 1), "an applied entry to make searchable");
     applyEntry(refresh.store, entry);
     refresh.searchableIndex = entry.index;
   }

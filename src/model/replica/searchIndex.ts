@@ -7,7 +7,7 @@ import type { Embedding } from "../protocol/item.ts";
 import type { IndexProgress, IndexSize, SearchPath } from "../protocol/search/indexReports.ts";
 import { approximateNearest, type IndexedItems, indexCounts, stepsOfSearch } from "../vector/approximateSearch.ts";
 import { findNearest } from "../vector/exactSearch.ts";
-import { advanceGraph, graphOwner, missingInsertions } from "../vector/hnswCache.ts";
+import { extendGraph, graphOwner, missingInsertions } from "../vector/hnswCache.ts";
 import { createJournal, type Journal, rewriteJournal } from "../vector/hnswInsertionLog.ts";
 import type { ScoredItem } from "../vector/topK.ts";
 import type { ItemStore } from "./itemStore.ts";
@@ -78,7 +78,7 @@ function indexedOf(searcher: Searcher): IndexedItems | undefined {
   const index = usableIndexOf(config, id, indexRebuild !== undefined);
   return index === undefined || journal === undefined
     ? undefined
-    : { journal, index, items, owner: graphOwner(id, config.shard) };
+    : { journal, index, items, graphOwner: graphOwner(id, config.shard) };
 }
 
 /** The `k` items of the store nearest to `query`, without any index. */
@@ -130,6 +130,6 @@ export function advanceIndex(searcher: Searcher, limit: number, upcomingConfig?:
   const index = indexSettingsOf({ searchIndex: upcomingConfig ?? config.searchIndex }, id);
   if (index === undefined) return NO_PROGRESS_NEEDED;
   const journal = store.journal ?? plannedJournal(store, searcher.rng);
-  advanceGraph(journal, index, limit, graphOwner(id, config.shard));
+  extendGraph(journal, index, limit, graphOwner(id, config.shard));
   return progressOf(journal, index);
 }

@@ -4,7 +4,7 @@
  */
 
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { SLOW_COST } from "../protocol/faults/slowdown.ts";
 import { entryCountOf, type Message } from "../protocol/network/messages.ts";
@@ -23,13 +23,13 @@ export function processInput<State extends MachineState>(
   at: Micros,
 ): readonly Effect[] {
   const effects = takeInput(program, state, input, at);
-  state.lateBy = queueDelay(state, at);
+  state.queueDelay = queueDelay(state, at);
   return effects;
 }
 
 function queueDelay({ inbox, busyUntil }: MachineState, at: Micros): Micros {
   const first = inbox[0];
-  if (first !== undefined) return micros(later(busyUntil, at) - first.at);
+  if (first !== undefined) return micros(maxTime(busyUntil, at) - first.at);
   return busyUntil > at ? micros(busyUntil - at) : ZERO;
 }
 
@@ -63,8 +63,8 @@ function changeConditions(state: MachineState, conditions: FaultConditions, at: 
   // Effects that were due during the pause leave now.
   if (hasResumed) {
     state.resumedAt = at;
-    state.busyUntil = later(state.busyUntil, at);
-    state.deferred = state.deferred.map((deferred) => ({ ...deferred, at: later(deferred.at, at) }));
+    state.busyUntil = maxTime(state.busyUntil, at);
+    state.deferred = state.deferred.map((deferred) => ({ ...deferred, at: maxTime(deferred.at, at) }));
   }
   return [];
 }
@@ -122,11 +122,11 @@ function work<State extends MachineState>(
       ? workTime(state.config, state.id, state.conditions, input.message, state.indexRebuild !== undefined)
       : ZERO;
   // A sync may end while the replica is busy. Messages that follow from it leave when the work is done.
-  const doneAt = after(later(state.busyUntil, at), cost);
+  const doneAt = addTime(maxTime(state.busyUntil, at), cost);
   const effects = program.effectsOf(state, input, at);
   if (cost > 0) state.busyUntil = doneAt;
   if (!hasSlowSync(state)) {
-    program.noteAllStored(state);
+    program.markAllSynced(state);
     return leaveAt(state, effects, at, doneAt);
   }
   const { effects: prompt, sync } = program.beginSync(state, effects, at, doneAt);

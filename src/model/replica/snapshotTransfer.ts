@@ -5,7 +5,7 @@
  * chunk is known to be lost once a later heartbeat is answered; only then is it resent. Legacy runs send one large
  * chunk and repeat it with every heartbeat, which saturates a slow link.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { SnapshotReply } from "../protocol/network/messages.ts";
@@ -38,7 +38,7 @@ export function offerSnapshot(context: StepContext, follower: FollowerProgress, 
 
 function sendChunk(context: StepContext, follower: FollowerProgress, offset: number, count: number): void {
   const { state } = context;
-  const { snapshot } = present(follower.transfer, "a snapshot under way");
+  const { snapshot } = assertDefined(follower.transfer, "a snapshot under way");
   const { lastIncludedIndex, lastIncludedTerm, items, requests, configuration } = snapshot;
   send(context, follower.id, {
     kind: "installSnapshot",
@@ -56,13 +56,13 @@ function sendChunk(context: StepContext, follower: FollowerProgress, offset: num
 
 /** Sends the heartbeat for a follower that gets a snapshot: a chunk without items, or in legacy runs the open one. */
 export function sendHeartbeatChunk(context: StepContext, follower: FollowerProgress): void {
-  const { received, sent } = present(follower.transfer, "a snapshot under way");
+  const { received, sent } = assertDefined(follower.transfer, "a snapshot under way");
   if (follower.isCatchingUp) sendChunk(context, follower, sent, 0);
   else sendChunk(context, follower, received, ITEMS_PER_CHUNK);
 }
 
 function fillWindow(context: StepContext, follower: FollowerProgress): void {
-  const transfer = present(follower.transfer, "a snapshot under way");
+  const transfer = assertDefined(follower.transfer, "a snapshot under way");
   const total = transfer.snapshot.items.length;
   while (transfer.sent < Math.min(total, transfer.received + transfer.window * SMALL_CHUNK)) {
     sendChunk(context, follower, transfer.sent, SMALL_CHUNK);
@@ -77,7 +77,7 @@ export function sendMoreChunks(
   follower: FollowerProgress,
   { received, round }: SnapshotReply,
 ): void {
-  const transfer = present(follower.transfer, "a snapshot under way");
+  const transfer = assertDefined(follower.transfer, "a snapshot under way");
   if (received === transfer.snapshot.items.length) {
     // The follower has received everything, but its disk is still writing it.
     transfer.received = received;

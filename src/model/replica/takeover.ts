@@ -1,7 +1,7 @@
 /** The time between winning the leadership and accepting writes: a promotion, or the wait for a silent predecessor. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBetween } from "../../base/rng.ts";
-import { after, earlier, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, minTime, ZERO } from "../../base/units.ts";
 import { fetchTimeoutOf } from "../protocol/config/effectiveConfig.ts";
 import type { ReplicaState } from "./state.ts";
 import { report, type StepContext } from "./stepContext.ts";
@@ -22,7 +22,7 @@ function endTakeover(context: StepContext): void {
 export function continueTakeover(context: StepContext, until: Micros): void {
   const { state, at } = context;
   if (at >= until) endTakeover(context);
-  else state.heartbeatAt = earlier(state.heartbeatAt, until);
+  else state.heartbeatAt = minTime(state.heartbeatAt, until);
 }
 
 /**
@@ -34,15 +34,15 @@ function findHeartbeatTimeout({ config, rng, leaderHeardAt }: ReplicaState, at: 
   if (timeout === 0) return at;
   const firstUnanswered = leaderHeardAt + nextBetween(rng, 0, heartbeatInterval);
   const elapsed = Math.max(0, at - firstUnanswered) % (timeout + heartbeatInterval);
-  return after(at, micros(elapsed < timeout ? timeout - elapsed : timeout));
+  return addTime(at, micros(elapsed < timeout ? timeout - elapsed : timeout));
 }
 
 /** Called when an election is won. */
 export function awaitPredecessor(context: StepContext): void {
   const { state, at } = context;
   if (state.predecessor === undefined) return;
-  const fetchEnd = after(state.leaderHeardAt, fetchTimeoutOf(state.config));
-  beginTakeover(context, later(findHeartbeatTimeout(state, at), fetchEnd), state.predecessor);
+  const fetchEnd = addTime(state.leaderHeardAt, fetchTimeoutOf(state.config));
+  beginTakeover(context, maxTime(findHeartbeatTimeout(state, at), fetchEnd), state.predecessor);
 }
 
 /** Any message from the last leader, including the news that its connection has closed, shows that it is not silent. */

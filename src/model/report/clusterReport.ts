@@ -35,7 +35,7 @@ export interface RunMeasurements {
   readonly recall: RecallProbe;
   readonly load: LoadMeter;
   readonly availability: AvailabilityMeter;
-  readonly rivalry: SplitBrainTimer;
+  readonly splitBrain: SplitBrainTimer;
   readonly ownWrites: OwnWriteCounter;
   readonly assignments: AssignmentMeter;
 }
@@ -84,11 +84,11 @@ function replicaReport(
 function membersReport(state: ClusterState): Pick<Report, "members"> {
   if (state.group === undefined) return {};
   const members = committedMembers(state);
-  const { haveJoined, orders } = state.group;
-  const departedIds = state.group.left.filter((id) => haveJoined.includes(id));
+  const { haveJoined, requests } = state.group;
+  const departedIds = state.group.departed.filter((id) => haveJoined.includes(id));
   const [voters, learners] = [votersOf(members).map(nameOf), members.learners.map(nameOf)];
   return {
-    members: { voters, learners, left: departedIds.map(nameOf), openOrders: groupRequestsByAction(orders).length },
+    members: { voters, learners, left: departedIds.map(nameOf), openOrders: groupRequestsByAction(requests).length },
   };
 }
 
@@ -134,7 +134,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     leaderChanges: counters.leaderChanges,
     // In whole milliseconds: a run over channels notices the end of an outage a microsecond later.
     unavailableSeconds: Math.round(toMillis(measured.availability.unavailable())) / 1_000,
-    twoLeadersSeconds: Math.round(toMillis(measured.rivalry.time())) / 1_000,
+    twoLeadersSeconds: Math.round(toMillis(measured.splitBrain.time())) / 1_000,
     clients,
     writes: {
       ...countWriteOutcomes(monitor.requests),
@@ -155,7 +155,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     latencyMs,
     verdicts: Object.fromEntries(
       monitor
-        .judged(state, losses)
+        .listVerdicts(state, losses)
         .map((verdict) => [
           verdict.name,
           verdictReport(state, verdict, latencyMs.client.read.count, measured.availability.canServe()),
@@ -169,7 +169,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     ...(findOverloadOption(state.config) && { load: measured.load.report(state.now) }),
     ...(backups && {
       backups: {
-        taken: backups.taken,
+        taken: backups.takenCount,
         restores: backups.restores,
         discardedWrites: monitor.discarded.count,
         recoveredWrites: countRecoveredWrites(monitor.discarded),

@@ -11,11 +11,11 @@ export interface InitialItems {
 }
 
 /** Includes the ids of deletes that are still in the log, and of tombstones. */
-function listStoredIds({ snapshot, entries, peerDisk }: Disk): readonly string[] {
+function listStoredIds({ snapshot, entries, leaderlessDisk }: Disk): readonly string[] {
   return [
     ...snapshot.items.map(({ id }) => id),
     ...entries.flatMap(({ operation }) => (isWrite(operation) ? operation.id : [])),
-    ...(peerDisk?.versions.keys() ?? []),
+    ...(leaderlessDisk?.versions.keys() ?? []),
   ];
 }
 
@@ -26,13 +26,13 @@ function measureShard({ state }: Run["clusters"][number]): () => InitialItems {
   const requestedDeletes = new Set<string>();
   addObserver(state, {
     client: (_, { input }) => {
-      if (input.kind === "ask" && input.ask.kind === "write" && input.ask.operation.kind === "delete")
-        requestedDeletes.add(input.ask.operation.id);
+      if (input.kind === "ask" && input.request.kind === "write" && input.request.operation.kind === "delete")
+        requestedDeletes.add(input.request.operation.id);
     },
   });
   return () => {
     const stored = readStored();
-    const missing = initial.filter((id) => !stored.has(id) && state.items.written.get(id)?.isThere !== false);
+    const missing = initial.filter((id) => !stored.has(id) && state.items.itemsById.get(id)?.exists !== false);
     // A delete can take effect without an acknowledgement, and a snapshot keeps no trace of it.
     // Once other items are gone too, such a delete is more likely one that the failed cluster never carried out.
     return { total: initial.length, lost: missing.every((id) => requestedDeletes.has(id)) ? 0 : missing.length };

@@ -1,5 +1,5 @@
 /** Records the writes to each item of one shard, as its clients know them. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { addObserver } from "../observers/combineObservers.ts";
@@ -20,7 +20,7 @@ export interface LedgerItem extends ItemRecord {
 /** A large cluster has tens of thousands of writes, and few of them ever need the name of their version. */
 class LedgerWrite implements WriteRecord {
   readonly item: LedgerItem;
-  readonly deletes: boolean;
+  readonly isDelete: boolean;
   readonly sentAt: Micros;
   acknowledgedAt: Micros | null = null;
   stored: Version | undefined;
@@ -31,7 +31,7 @@ class LedgerWrite implements WriteRecord {
 
   constructor(item: LedgerItem, isDelete: boolean, sentAt: Micros) {
     this.item = item;
-    this.deletes = isDelete;
+    this.isDelete = isDelete;
     this.sentAt = sentAt;
   }
 
@@ -50,7 +50,7 @@ export function nameVersion(version: Version): string {
 export class ItemLedger {
   readonly items: LedgerItem[] = [];
   /** The items that some client has tried to write. */
-  readonly written: LedgerItem[] = [];
+  readonly writtenItems: LedgerItem[] = [];
   readonly #byId = new Map<string, LedgerItem>();
   readonly #requests = new Map<RequestId, LedgerWrite>();
   readonly #state: ClusterState;
@@ -58,7 +58,7 @@ export class ItemLedger {
   /** The shard must have had no event yet. */
   constructor(state: ClusterState) {
     this.#state = state;
-    for (const { id, version } of present(state.members[0], "a replica").disk.snapshot.items)
+    for (const { id, version } of assertDefined(state.members[0], "a replica").disk.snapshot.items)
       this.#addItem(id, version);
     addObserver(state, {
       client: (_, { at, effects }) => {
@@ -82,7 +82,7 @@ export class ItemLedger {
   }
 
   #getWrite(requestId: RequestId): LedgerWrite {
-    return present(this.#requests.get(requestId), "a write that was sent");
+    return assertDefined(this.#requests.get(requestId), "a write that was sent");
   }
 
   #addItem(id: string, initial?: Version): LedgerItem {
@@ -96,7 +96,7 @@ export class ItemLedger {
     if (this.#requests.has(requestId)) return;
     const item = this.#byId.get(id) ?? this.#addItem(id);
     const write = new LedgerWrite(item, kind === "delete", sentAt);
-    if (item.writes.push(write) === 1) this.written.push(item);
+    if (item.writes.push(write) === 1) this.writtenItems.push(item);
     this.#requests.set(requestId, write);
   }
 
@@ -106,6 +106,6 @@ export class ItemLedger {
     write.stored = version;
     write.acknowledgedAt = at;
     if (item.writes.findLast(({ acknowledgedAt }) => acknowledgedAt !== null) === write)
-      item.newest = write.deletes ? undefined : version;
+      item.newest = write.isDelete ? undefined : version;
   }
 }

@@ -1,5 +1,5 @@
 /** Finds out whether a failed attempt at an overload puzzle only needed more time. */
-import { after, type Micros, micros, seconds } from "../../base/units.ts";
+import { addTime, type Micros, micros, seconds } from "../../base/units.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import { inspectQueues } from "../observers/overload/loadHistoryRecorder.ts";
 import { GOODPUT_WINDOW } from "../protocol/overload/overload.ts";
@@ -21,7 +21,7 @@ export function findLateRecovery(
 ): Micros | undefined {
   for (let overtime: number = GOODPUT_WINDOW; overtime <= MAX_OVERTIME; overtime += GOODPUT_WINDOW) {
     const backlog = countAbandoned(cluster);
-    if (runAndCheckGoal(after(until, micros(overtime)))) return micros(overtime);
+    if (runAndCheckGoal(addTime(until, micros(overtime)))) return micros(overtime);
     if (countAbandoned(cluster) >= backlog) return undefined;
   }
   return undefined;

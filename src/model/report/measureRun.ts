@@ -19,7 +19,7 @@ import { ShardRiskRecorder } from "./shardRiskOverTime.ts";
 import { SplitBrainTimer } from "./splitBrainTime.ts";
 
 /** The parts of the run's monitor that a report needs: the verdicts, but nothing that only the page shows. */
-export const REPORT_MONITORING: MonitorOptions = { verdicts: true, customers: false, view: false };
+export const REPORT_MONITORING: MonitorOptions = { verdicts: true, answerQuality: false, view: false };
 
 /**
  * Builds a report on the run so far, and can be called repeatedly. The model has no clock, so the caller supplies the
@@ -45,7 +45,7 @@ function measureCluster(
     recall: new RecallProbe(state),
     load: new LoadMeter(),
     availability: new AvailabilityMeter(run),
-    rivalry: new SplitBrainTimer(state),
+    splitBrain: new SplitBrainTimer(state),
     ownWrites: new OwnWriteCounter(),
     assignments: createAssignmentMeter(state),
   };
@@ -72,15 +72,15 @@ function measureShardedCluster(
     for (const exposure of exposures) exposure.advanceTo(at);
   };
   sharded.onAnswer = (answer) => {
-    counts.note(answer);
+    counts.record(answer);
     for (const observer of extraObservers) observer.merged?.(answer);
   };
   sharded.onMove = (event) => {
-    counts.noteMove(event, sharded);
-    for (const observer of extraObservers) observer.moved?.(event);
+    counts.recordMove(event, sharded);
+    for (const observer of extraObservers) observer.onMove?.(event);
   };
   sharded.onRebuild = (event) => {
-    counts.noteRebuild(event);
+    counts.recordRebuild(event);
     for (const observer of extraObservers) observer.rebuilt?.(event);
   };
   return (wallSeconds) => {

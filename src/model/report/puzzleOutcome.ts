@@ -1,5 +1,5 @@
 /** Evaluates a puzzle attempt by simulating the run and checking its report against the goal. */
-import { after, between, type Micros, micros } from "../../base/units.ts";
+import { addTime, type Micros, micros, timeBetween } from "../../base/units.ts";
 import { createRun, replay } from "../history/replay.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { meetsRequirement } from "../protocol/guarantees/requirement.ts";
@@ -34,14 +34,14 @@ export function evaluatePuzzle(
     const uncheckedReason = goal.map((requirement) => describeUncheckedRequirement(report, requirement)).find(Boolean);
     return {
       at,
-      unchecked: uncheckedReason,
+      uncheckedReason,
       values: goal.map((requirement) => readRequirementValue(report, requirement)),
     };
   };
   const meetsGoal = (reading: GoalReading | undefined): boolean =>
     goal.every((requirement, index) => meetsRequirement(requirement, reading?.values[index]));
   const readings = Array.from({ length: steps + 1 }, (_, step) =>
-    readAt(after(from, micros(Math.round((between(from, until) * step) / steps)))),
+    readAt(addTime(from, micros(Math.round((timeBetween(from, until) * step) / steps)))),
   );
   const ruleViolation = findRuleViolation(inputs, rules);
   const isReached = meetsGoal(readings.at(-1));
@@ -51,8 +51,8 @@ export function evaluatePuzzle(
   return {
     readings,
     moves,
-    foul: ruleViolation,
+    ruleViolation,
     isSolved: isReached && ruleViolation === undefined,
-    lateBy: extraTimeNeeded,
+    extraTimeNeeded,
   };
 }

@@ -49,15 +49,15 @@ export class ReplicaViews {
     });
   }
 
-  recordStep(id: ReplicaId, { shown, effects }: StepRecord): StepChange {
+  recordStep(id: ReplicaId, { observed, effects }: StepRecord): StepChange {
     const member = this.#state.members[slotOf(id)];
     if (member === undefined) return "nothing";
     const view = this.#viewOf(member);
     const wasLeader = view.isLeader;
-    let hasNewData = view.commitIndex !== shown.commitIndex;
-    view.isLeader = shown.role === "leader";
-    view.commitIndex = shown.commitIndex;
-    if (shown.commitIndex > this.highestCommitIndex) this.highestCommitIndex = shown.commitIndex;
+    let hasNewData = view.commitIndex !== observed.commitIndex;
+    view.isLeader = observed.role === "leader";
+    view.commitIndex = observed.commitIndex;
+    if (observed.commitIndex > this.highestCommitIndex) this.highestCommitIndex = observed.commitIndex;
     for (const effect of effects) {
       if (effect.kind !== "persist") continue;
       hasNewData = true;
@@ -82,12 +82,17 @@ export class ReplicaViews {
       if (member.alive && (leader === undefined || this.#isAhead(member, leader))) leader = member;
     }
     if (leader === undefined || group === undefined) {
-      return { config: config.cluster, configurations: [], commitIndex: 0, settled: undefined };
+      return { config: config.cluster, configurations: [], commitIndex: 0, committedConfiguration: undefined };
     }
     const view = this.#viewOf(leader);
     view.configurations ??= configurationsOf(leader.disk);
     const { configurations, commitIndex } = view;
-    return { config: config.cluster, configurations, commitIndex, settled: leader.disk.settled };
+    return {
+      config: config.cluster,
+      configurations,
+      commitIndex,
+      committedConfiguration: leader.disk.committedConfiguration,
+    };
   }
 
   #isAhead(a: Member, b: Member): boolean {

@@ -1,6 +1,6 @@
 /** Records a run's searches, and probes its replicas. It only reads, so the run's history stays the same. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { clientIds, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
@@ -142,7 +142,7 @@ export class SearchMeter {
     const run = this.#run;
     const nameMember = (shard: number, id: ReplicaId): string =>
       run instanceof ShardedRun
-        ? machineName(present(machinesOfShard(run.sharded.state.table, shard)[slotOf(id)], "a replica's machine"))
+        ? machineName(assertDefined(machinesOfShard(run.sharded.state.table, shard)[slotOf(id)], "a replica's machine"))
         : nameOf(id);
     const shards = this.#probers.map((prober, shard) => prober.probe(run.at, (id) => nameMember(shard, id)));
     return {
@@ -168,7 +168,9 @@ export class SearchMeter {
       const { antiEntropy, hintedHandoff } = leaderlessConfigOf(state.config.cluster);
       return [...replicas.values()].some(
         (probe) =>
-          probe.role !== "peer" || antiEntropy || (hintedHandoff && probe.hints.length + probe.unconfirmed.size > 0),
+          probe.role !== "peer" ||
+          antiEntropy ||
+          (hintedHandoff && probe.hints.length + probe.unconfirmedWrites.size > 0),
       );
     });
   }

@@ -1,6 +1,6 @@
 /** Probes the replicas of one shard, and keeps only the items whose answers could be wrong or could differ. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
@@ -50,7 +50,7 @@ export class ShardProber {
   probe(at: Micros, nameMember: (id: ReplicaId) => string): ShardProbe<SimulatedProbe> {
     const { state, replicas } = this.#cluster;
     const running = listRunningReplicas(state);
-    const getReplica = (id: ReplicaId): AnyReplica => present(replicas.get(id), "a running replica");
+    const getReplica = (id: ReplicaId): AnyReplica => assertDefined(replicas.get(id), "a running replica");
     const probedReplicas = remainingReplicas(state).map(({ id, alive }) => {
       const reachableReplicas = running.includes(id) ? filterReachable(state, id, running).map(getReplica) : undefined;
       return {
@@ -104,10 +104,10 @@ export class ShardProber {
   }
 
   #listSuspects(answers: readonly ProbeAnswer[]): readonly LedgerItem[] {
-    const { items, written } = this.ledger;
+    const { items, writtenItems } = this.ledger;
     if (this.#keepsAllItems) return items;
     const areComplete = answers.every(({ stores }) => stores.every((store) => this.#isComplete(store)));
-    return (areComplete ? written : items)
+    return (areComplete ? writtenItems : items)
       .filter(({ id, newest }) => answers.some((answer) => !isSameVersion(answer.findVersion(id), newest)))
       .sort((a, b) => a.position - b.position);
   }

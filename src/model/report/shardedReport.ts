@@ -1,7 +1,7 @@
 /** The report on a sharded cluster: overall figures, and a separate report for each shard. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { between, type Micros, toMillis, toSeconds, ZERO } from "../../base/units.ts";
+import { type Micros, timeBetween, toMillis, toSeconds, ZERO } from "../../base/units.ts";
 import { memberOf } from "../cluster/applyEffects.ts";
 import type { Observer } from "../observers/combineObservers.ts";
 import type { AvailabilityMeter } from "../observers/requests/availability.ts";
@@ -44,7 +44,7 @@ export class ShardedCounts {
   readonly moves = { begun: 0, arrived: 0, calledOff: 0, bytes: 0 };
   readonly healing = { begun: 0, rebuilt: 0, calledOff: 0, bytes: 0, longestSeconds: 0 };
   /** The latencies of whole searches, as clients saw them. */
-  readonly waits: Micros[] = [];
+  readonly latencies: Micros[] = [];
   /** For each shard, when each replica's vote was first committed. Healing only notices that at its next check. */
   readonly #votingSince: Map<ReplicaId, Micros>[] = [];
   #recallSum = 0;
@@ -54,7 +54,7 @@ export class ShardedCounts {
   stale = 0;
   empty = 0;
 
-  note(answer: MergedAnswer): void {
+  record(answer: MergedAnswer): void {
     const { outcome, neighbours, missing = [], recall, askedAt, endedAt } = answer;
     this.answers[outcome] += 1;
     countPartialAnswer(this.partialByClient, answer);
@@ -62,7 +62,7 @@ export class ShardedCounts {
     if (neighbours.length === 0) this.empty += 1;
     if (outcome === "none") return;
     this.#readSum += shareOfItemsSearched(answer);
-    this.waits.push(between(askedAt, endedAt));
+    this.latencies.push(timeBetween(askedAt, endedAt));
     if (
       neighbours.some(({ fault }) => fault !== undefined) ||
       missing.some(({ why }) => why === "missing" || why === "unsearchable")
@@ -86,18 +86,19 @@ export class ShardedCounts {
     };
   }
 
-  noteMove({ what, shard, copy }: MoveEvent, { clusters }: ShardedCluster): void {
-    this.moves[what] += 1;
-    if (what === "arrived") this.moves.bytes += bytesOfDisk(memberOf(present(clusters[shard], "a shard"), copy).disk);
+  recordMove({ stage, shard, replica }: MoveEvent, { clusters }: ShardedCluster): void {
+    this.moves[stage] += 1;
+    if (stage === "arrived")
+      this.moves.bytes += bytesOfDisk(memberOf(assertDefined(clusters[shard], "a shard"), replica).disk);
   }
 
-  noteRebuild({ what, shard, copy, bytes, begunAt, at }: RebuildEvent): void {
+  recordRebuild({ stage, shard, replica, bytes, begunAt, at }: RebuildEvent): void {
     const { healing } = this;
-    healing[what] += 1;
-    if (what !== "rebuilt") return;
+    healing[stage] += 1;
+    if (stage !== "rebuilt") return;
     healing.bytes += bytes;
-    const votedAt = this.#votingSince[shard]?.get(copy) ?? at;
-    healing.longestSeconds = Math.max(healing.longestSeconds, toSeconds(between(begunAt, votedAt)));
+    const votedAt = this.#votingSince[shard]?.get(replica) ?? at;
+    healing.longestSeconds = Math.max(healing.longestSeconds, toSeconds(timeBetween(begunAt, votedAt)));
   }
 
   /**
@@ -169,9 +170,12 @@ function mergeRefreshedRecalls(recalls: readonly Recall[]): { readonly ifRefresh
 }
 
 /** The latencies of all shards together, with the searches of the whole sharded cluster in place of their parts. */
-export function mergeShardLatencies(shards: readonly MeasuredShard[], { waits }: ShardedCounts): RunLatencies {
+export function mergeShardLatencies(
+  shards: readonly MeasuredShard[],
+  { latencies: waits }: ShardedCounts,
+): RunLatencies {
   const latencies = new RunLatencies();
-  for (const wait of waits) latencies.noteSearch(wait);
+  for (const wait of waits) latencies.recordSearch(wait);
   for (const shard of shards) latencies.takeOver(shard.latencies);
   return latencies;
 }

@@ -1,6 +1,6 @@
 /** Measures the virtual time in which at least two live replicas act as leader. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, between, type Micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, timeBetween, ZERO } from "../../base/units.ts";
 import { memberOf } from "../cluster/applyEffects.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Observer } from "../observers/combineObservers.ts";
@@ -46,7 +46,7 @@ export class SplitBrainTimer {
   }
 
   #timeUntil(at: Micros): Micros {
-    return after(this.#completedDuration, between(this.#splitSince ?? at, at));
+    return addTime(this.#completedDuration, timeBetween(this.#splitSince ?? at, at));
   }
 
   #update(): void {

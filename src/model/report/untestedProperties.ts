@@ -1,5 +1,5 @@
 /** Decides whether a run has tested a property that it did not violate. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Verdicts } from "../observers/guarantees/activeGuarantees.ts";
@@ -59,7 +59,7 @@ const findStall: GapFinder = ({ health }, _name, state, canServe) =>
     : undefined;
 
 const findDivergence: GapFinder = (_verdicts, _name, state) => {
-  const divergence = present(monitorOf(state).peers, "a leaderless cluster");
+  const divergence = assertDefined(monitorOf(state).divergence, "a leaderless cluster");
   if (describeDivergence(divergence, withoutDepartedReplicas(state)) === undefined) return undefined;
   // The check runs once a second.
   const quietSeconds = Math.ceil(toSeconds(convergenceBound(state))) + 1;
@@ -121,6 +121,6 @@ export function mergeUntested(
 
 /** Why the run so far does not show that `name` holds, although it was not violated; undefined if the run does. */
 export function explainUntested(state: ClusterState, name: VerdictName, canServe: boolean): Untested | undefined {
-  const verdicts = present(monitorOf(state).verdicts, "the checkers");
+  const verdicts = assertDefined(monitorOf(state).verdicts, "the checkers");
   return GAP_FINDERS[name].map((find) => find(verdicts, name, state, canServe)).find((gap) => gap !== undefined);
 }

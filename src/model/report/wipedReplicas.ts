@@ -16,12 +16,12 @@ interface RefillTarget {
   missing?: string | undefined;
 }
 
-function listItems({ peerDisk, snapshot }: Disk): readonly string[] {
-  return peerDisk === undefined ? [] : [...snapshot.items.map(({ id }) => id), ...peerDisk.versions.keys()];
+function listItems({ leaderlessDisk, snapshot }: Disk): readonly string[] {
+  return leaderlessDisk === undefined ? [] : [...snapshot.items.map(({ id }) => id), ...leaderlessDisk.versions.keys()];
 }
 
-function holdsItem({ peerDisk, snapshot }: Disk, id: string): boolean {
-  const versions = peerDisk?.versions.get(id);
+function holdsItem({ leaderlessDisk, snapshot }: Disk, id: string): boolean {
+  const versions = leaderlessDisk?.versions.get(id);
   return versions === undefined ? isInitialItem(snapshot, id) : versions.length > 0;
 }
 
@@ -54,7 +54,7 @@ export class WipedReplicaTracker {
     const recoveredMembers = this.#state.members.filter((member) => {
       const target = this.#targets.get(member.id);
       if (target === undefined) return false;
-      return member.disk.peerDisk === undefined ? this.#hasLog(member, target) : this.#hasItems(member, target);
+      return member.disk.leaderlessDisk === undefined ? this.#hasLog(member, target) : this.#hasItems(member, target);
     });
     for (const { id } of recoveredMembers) this.#targets.delete(id);
     return recoveredMembers.length > 0;

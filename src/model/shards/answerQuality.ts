@@ -4,15 +4,15 @@
  */
 
 import type { ClusterState } from "../cluster/state.ts";
-import { bestOfTruth, type GroundTruth, nearestOfTruth } from "../observers/groundTruth.ts";
+import { findTrueNearestItems, findTrueNeighbours, type GroundTruth } from "../observers/groundTruth.ts";
 import { RunMonitor } from "../observers/monitor.ts";
 import {
   type AnswererState,
   type AnswerSource,
   checkSearch,
   type JudgedAnswer,
+  latestAcknowledged,
   type TruthAtRequest,
-  truthNow,
 } from "../observers/search/staleAnswers.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { Embedding, ItemPayload, Neighbour } from "../protocol/item.ts";
@@ -22,18 +22,24 @@ import type { FoundInShard, JudgedInShard, MergedAnswer, MissedNeighbour } from 
 
 /** The acknowledged items of one shard when a search was asked, and the comparison of the shard's answer with them. */
 export interface ShardAnswerCheck {
-  readonly best: readonly Neighbour[];
+  readonly trueNearest: readonly Neighbour[];
   readonly k: number;
   /** The newest acknowledged versions, when the search was asked, of items that have changed since, by item id. */
-  readonly stood: Map<string, TruthAtRequest | undefined>;
+  readonly truthsAtRequest: Map<string, TruthAtRequest | undefined>;
   answer: JudgedAnswer | undefined;
   /** The newest acknowledged content of each outdated item in the answer, by id. */
-  readonly now: Map<string, ItemPayload | undefined>;
+  readonly latestPayloads: Map<string, ItemPayload | undefined>;
 }
 
 /** Finds the acknowledged items that a shard's answer should have; called when the shard is asked. */
 export function beginAnswerCheck(truth: GroundTruth, query: Embedding, k: number): ShardAnswerCheck {
-  return { best: bestOfTruth(truth, query, k), k, stood: new Map(), answer: undefined, now: new Map() };
+  return {
+    trueNearest: findTrueNeighbours(truth, query, k),
+    k,
+    truthsAtRequest: new Map(),
+    answer: undefined,
+    latestPayloads: new Map(),
+  };
 }
 
 /** The `k` nearest acknowledged items across all shards, with their contents. Empty without monitors. */
@@ -43,7 +49,7 @@ export function findBestItems(
   k: number,
 ): readonly JudgedNeighbour[] {
   const parts = clusters.map(({ monitor }, shard) => {
-    const nearest = monitor instanceof RunMonitor ? nearestOfTruth(monitor.truth, query, k) : [];
+    const nearest = monitor instanceof RunMonitor ? findTrueNearestItems(monitor.truth, query, k) : [];
     return {
       shard,
       neighbours: nearest.map(({ item, score }) => ({ id: item.id, version: item.version, score, item })),
@@ -53,8 +59,12 @@ export function findBestItems(
 }
 
 /** Keeps an item's newest acknowledged version for the comparison; called just before a newer one is acknowledged. */
-export function recordItemChanging({ answer, stood }: ShardAnswerCheck, truth: GroundTruth, id: string): void {
-  if (answer === undefined && !stood.has(id)) stood.set(id, truthNow(truth, id));
+export function recordItemChanging(
+  { answer, truthsAtRequest }: ShardAnswerCheck,
+  truth: GroundTruth,
+  id: string,
+): void {
+  if (answer === undefined && !truthsAtRequest.has(id)) truthsAtRequest.set(id, latestAcknowledged(truth, id));
 }
 
 /** Compares the answer `neighbours` of a shard with its acknowledged items; called when the shard's client gets it. */
@@ -65,24 +75,25 @@ export function checkShardAnswer(
   neighbours: readonly Neighbour[],
   source: AnswerSource,
 ): void {
-  const { best, k, stood } = answerCheck;
-  const truthOf = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(answerer.truth, id));
-  answerCheck.answer = checkSearch(answerer, cluster, { best, k, standing: truthOf }, neighbours, source);
+  const { trueNearest, k, truthsAtRequest } = answerCheck;
+  const truthOf = (id: string) =>
+    truthsAtRequest.has(id) ? truthsAtRequest.get(id) : latestAcknowledged(answerer.truth, id);
+  answerCheck.answer = checkSearch(answerer, cluster, { trueNearest, k, truthOf }, neighbours, source);
   for (const { id } of answerCheck.answer.outdated)
-    answerCheck.now.set(id, answerer.truth.truth.get(id)?.item?.payload);
+    answerCheck.latestPayloads.set(id, answerer.truth.latestById.get(id)?.item?.payload);
 }
 
 /** The nearest acknowledged items of a shard that a search did not ask. */
 export interface UnaskedShard {
   readonly shard: number;
-  readonly best: readonly Neighbour[];
+  readonly trueNearest: readonly Neighbour[];
 }
 
 /** One shard's part in a search, with the comparison of its answer. */
 interface JudgedPart {
   readonly outcome: "open" | MergedAnswer["parts"][number]["outcome"];
   readonly shard: number;
-  readonly judged: ShardAnswerCheck;
+  readonly answerCheck: ShardAnswerCheck;
 }
 
 function includesItem(neighbours: readonly Neighbour[] | undefined, id: string): boolean {
@@ -105,18 +116,22 @@ export function checkMergedAnswer(
   neighbours: readonly FoundInShard[],
   k: number,
   unqueriedShards: readonly UnaskedShard[] = [],
-): Pick<Required<MergedAnswer>, "neighbours" | "missing" | "truth" | "recall"> {
-  const answerCheckOf = (shard: number) => parts.find((part) => part.shard === shard)?.judged;
+): Pick<Required<MergedAnswer>, "neighbours" | "missing" | "trueNearest" | "recall"> {
+  const answerCheckOf = (shard: number) => parts.find((part) => part.shard === shard)?.answerCheck;
   const answerOf = (shard: number) => answerCheckOf(shard)?.answer;
   const judgedResults = neighbours.map((result): JudgedInShard => {
     const answer = answerOf(result.shard);
     if (includesItem(answer?.outdated, result.id))
-      return { ...result, fault: "outdated", now: answerCheckOf(result.shard)?.now.get(result.id) };
+      return {
+        ...result,
+        fault: "outdated",
+        latestPayload: answerCheckOf(result.shard)?.latestPayloads.get(result.id),
+      };
     return includesItem(answer?.ghosts, result.id) ? { ...result, fault: "ghost" } : result;
   });
-  const queriedShards = parts.map(({ shard, judged }) => ({ shard, neighbours: judged.best }));
+  const queriedShards = parts.map(({ shard, answerCheck }) => ({ shard, neighbours: answerCheck.trueNearest }));
   const expected = mergeNeighbours(
-    [...queriedShards, ...unqueriedShards.map(({ shard, best }) => ({ shard, neighbours: best }))],
+    [...queriedShards, ...unqueriedShards.map(({ shard, trueNearest }) => ({ shard, neighbours: trueNearest }))],
     k,
   );
   const absentItems = expected.filter(({ id }) => !includesItem(neighbours, id));
@@ -134,5 +149,5 @@ export function checkMergedAnswer(
   const displacedCount = Math.min(wrongCount, absentItems.length - missing.length);
   const recall =
     expected.length === 0 ? 1 : (expected.length - missing.length - outdatedCount - displacedCount) / expected.length;
-  return { neighbours: judgedResults, missing, truth: expected.map(({ id, shard }) => ({ id, shard })), recall };
+  return { neighbours: judgedResults, missing, trueNearest: expected.map(({ id, shard }) => ({ id, shard })), recall };
 }

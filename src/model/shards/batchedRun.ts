@@ -4,9 +4,9 @@
  * the events of each shard in order, but not the events of different shards.
  */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { clientIds } from "../../base/ids.ts";
-import { after, earlier, later, type Micros, micros, NEVER, seconds } from "../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, minTime, NEVER, seconds } from "../../base/units.ts";
 import { nextReadAt } from "../client/workload.ts";
 import { dispatchNextRequest } from "./requestDispatch.ts";
 import type { ScatterRequest } from "./scatterGather.ts";
@@ -22,7 +22,9 @@ const UNBATCHED_TIME = seconds(1);
  */
 function countIndependentWrites({ router, config: { workload } }: ShardedState): number {
   if ((workload.retries ?? 0) > 0) return 0;
-  const openCounts = clientIds(workload.clients).map((id) => router.open.filter(({ client }) => client === id).length);
+  const openCounts = clientIds(workload.clients).map(
+    (id) => router.openRequests.filter(({ client }) => client === id).length,
+  );
   return workload.maxOpen - Math.max(...openCounts);
 }
 
@@ -30,16 +32,16 @@ function countIndependentWrites({ router, config: { workload } }: ShardedState):
 function runBatch({ sharded, shards }: ShardedRun, limit: Micros, maxWrites: number): void {
   const { state } = sharded;
   // Hedges share a budget, so their instant is a batch of its own, in which the lowest shard goes first as usual.
-  const mayHedge = state.router.open.some(({ isRead }) => isRead);
-  const nextHedgeAt = mayHedge ? later(sharded.nextSecondAt, after(state.now, micros(1))) : NEVER;
-  const batchEnd = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(earlier, limit);
+  const mayHedge = state.router.openRequests.some(({ isRead }) => isRead);
+  const nextHedgeAt = mayHedge ? maxTime(sharded.nextSecondAt, addTime(state.now, micros(1))) : NEVER;
+  const batchEnd = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(minTime, limit);
   const writes: ScatterRequest[] = [];
   while (sharded.nextAskAt < batchEnd && writes.length < maxWrites) writes.push(dispatchNextRequest(sharded));
-  const end = earlier(batchEnd, sharded.nextAskAt);
+  const end = minTime(batchEnd, sharded.nextAskAt);
   const needsStatuses = end === sharded.nextMoveAt;
   for (const shard of shards) {
     shard.processEventsBefore(end);
-    // This refreshes the statuses for `moveOn` while the shard is still in the cache.
+    // This refreshes the statuses for `advanceMoves` while the shard is still in the cache.
     if (needsStatuses) shard.runUntil(end);
   }
   state.now = end;
@@ -51,7 +53,7 @@ function advanceShards(run: ShardedRun, limit: Micros): void {
   // Work on a shared machine can delay other shards at any time.
   const maxWrites = hasWork ? 0 : countIndependentWrites(state);
   if (maxWrites > 0) runBatch(run, limit, maxWrites);
-  else run.runUntil(earlier(limit, after(state.now, UNBATCHED_TIME)));
+  else run.runUntil(minTime(limit, addTime(state.now, UNBATCHED_TIME)));
 }
 
 export function runInBatches(run: ShardedRun, until: Micros): void {
@@ -61,10 +63,11 @@ export function runInBatches(run: ShardedRun, until: Micros): void {
   while (state.now < until) {
     if (sharded.nextMoveAt <= state.now) {
       if (!areStatusesCurrent) for (const shard of shards) shard.runUntil(state.now);
-      for (const { shard, orders } of sharded.moveOn()) present(shards[shard], "a shard").obey(orders);
+      for (const { shard, requests } of sharded.advanceMoves())
+        assertDefined(shards[shard], "a shard").applyLifecycleRequests(requests);
       areStatusesCurrent = false;
     } else if (sharded.nextAskAt <= state.now) {
-      sharded.deal();
+      sharded.dispatchRequest();
     } else {
       const moveAt = sharded.nextMoveAt;
       advanceShards(run, until);

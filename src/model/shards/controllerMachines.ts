@@ -1,6 +1,6 @@
 /** Runs the controller's members or the metadata's voters on the machines. Every shard follows the same leader. */
 import { CONTROLLER, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { earlier, NEVER } from "../../base/units.ts";
+import { minTime, NEVER } from "../../base/units.ts";
 import { type Machines, reviewGroup } from "../cluster/controllerGroup.ts";
 import { borrowAllLinks, followGroup, reachesController } from "../cluster/controllerLinks.ts";
 import { isDisconnected, type Network, type PartitionGroups } from "../network/network.ts";
@@ -19,7 +19,7 @@ function readMachines(state: ShardedState): Machines {
   };
   const pauseEnds = machines.filter((machine) => isPaused(machine, now)).map(({ pausedUntil }) => pausedUntil);
   const ids = machines.map(({ id }) => id);
-  return { config, now, network, ids, statusOf, changesAt: pauseEnds.reduce(earlier, NEVER) };
+  return { config, now, network, ids, statusOf, changesAt: pauseEnds.reduce(minTime, NEVER) };
 }
 
 /** Call this after every change to the machines, their network or the placement of replicas. */
@@ -41,7 +41,7 @@ export function withControllerLinks(state: ShardedState): Network {
   return { ...network, controllerLinks: borrowAllLinks(readMachines(state), view.leader, ids, (id) => id) };
 }
 
-export function isCutOffFromController(state: ShardedState, id: ReplicaId): boolean {
+export function isDisconnectedFromController(state: ShardedState, id: ReplicaId): boolean {
   const { config, network, controllerView: view } = state;
   if (!hasController(config.cluster)) return false;
   if (view !== undefined) return !reachesController(readMachines(state), view.leader, id);

@@ -1,5 +1,5 @@
 /** The items of the option `evenLoad`. A small data set leaves some of many shards empty, so these get copies. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { shardName } from "../protocol/shards/shards.ts";
 
@@ -13,7 +13,7 @@ function addCopies(part: DatasetContent, fullDataset: DatasetContent, shard: num
   // Copies of the shard's own items are near its centre, if items are divided by nearness.
   const originals = items.length > 0 ? items : fullDataset.items;
   const duplicates = Array.from({ length: MIN_ITEMS_PER_SHARD - initialCount }, (_, index) => {
-    const { id, drafts } = present(originals[(shard + index) % originals.length], "an item to copy");
+    const { id, drafts } = assertDefined(originals[(shard + index) % originals.length], "an item to copy");
     return { id: `${id}~${shardName(shard)}${index + 1}`, drafts };
   });
   return {

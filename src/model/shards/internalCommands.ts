@@ -1,5 +1,5 @@
 /** Executes the commands that a sharded cluster gives itself. They are not recorded, because a replay derives them again. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
 import { validateCommand } from "../cluster/validateCommand.ts";
 import { hasDisconnection } from "../network/network.ts";
@@ -12,7 +12,7 @@ import type { InternalCommand, ShardedWorld, ShardLifecycle } from "./state.ts";
 
 export function isPossible(sharded: ShardedWorld, { command, shard }: InternalCommand): boolean {
   if (shard === undefined) return findCommandProblem(sharded, command) === undefined;
-  return validateCommand(present(sharded.clusters[shard], "a shard"), command) === undefined;
+  return validateCommand(assertDefined(sharded.clusters[shard], "a shard"), command) === undefined;
 }
 
 /** The command must be possible. */
@@ -31,7 +31,7 @@ export function runInternalCommand(
   const origin = { by: source, starts, ends: endsPartition || targetShard !== undefined ? ends : undefined };
   const lifecycleRequests = sharded.clusters.flatMap((cluster, shard) => {
     const shardCommand = shardCommands[shard];
-    return shardCommand === undefined ? [] : { shard, orders: executeCommand(cluster, shardCommand, origin) };
+    return shardCommand === undefined ? [] : { shard, requests: executeCommand(cluster, shardCommand, origin) };
   });
   checkWaitingSoon(sharded.state);
   settleMachines(sharded);

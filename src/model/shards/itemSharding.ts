@@ -1,5 +1,5 @@
 /** Decides which shard each item belongs to, and divides the dataset among the shards. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { createHash, feedText } from "../../base/hash.ts";
 import { getCacheFor, type LruCache } from "../../base/lruCache.ts";
 import { catalogueOf } from "../cluster/state.ts";
@@ -63,7 +63,7 @@ function computeSplit(dataset: DatasetContent, scheme: ShardingScheme): readonly
   const parts = Array.from({ length: scheme.count }, () => ({ items: [...items.slice(0, 0)], initialCount: 0 }));
   const noPinnedItems: PinnedShards = new Map();
   for (const [index, item] of items.entries()) {
-    const part = present(parts[shardOfItem(scheme, item.id, noPinnedItems)], "the shard of an item");
+    const part = assertDefined(parts[shardOfItem(scheme, item.id, noPinnedItems)], "the shard of an item");
     part.items.push(item);
     if (index < initialCount) part.initialCount += 1;
   }

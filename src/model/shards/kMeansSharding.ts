@@ -4,7 +4,7 @@
  * other (Arthur and Vassilvitskii 2007). Only + - * / and square roots are used, so every engine finds the same
  * centres.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { getCacheFor, type LruCache } from "../../base/lruCache.ts";
 import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../base/rng.ts";
 import type { CatalogueItem } from "../client/workload.ts";
@@ -57,10 +57,10 @@ export function shardsByDistance(centres: readonly Centre[], vector: Vector): re
 
 /** The centres with which k-means starts: random items, with preference for those far from earlier centres. */
 function seedCentroids(rows: readonly Vector[], count: number, rng: RngState): readonly Centre[] {
-  const centres = [Float64Array.from(present(rows[nextBelow(rng, rows.length)], "a row"))];
+  const centres = [Float64Array.from(assertDefined(rows[nextBelow(rng, rows.length)], "a row"))];
   const distances = rows.map(() => Number.POSITIVE_INFINITY);
   while (centres.length < count) {
-    const last = present(centres.at(-1), "a centre");
+    const last = assertDefined(centres.at(-1), "a centre");
     let sum = 0;
     for (const [index, row] of rows.entries()) {
       const distance = Math.max(0, 2 - 2 * cosine(last, row));
@@ -72,7 +72,7 @@ function seedCentroids(rows: readonly Vector[], count: number, rng: RngState): r
       remainingWeight -= distance;
       return remainingWeight < 0;
     });
-    centres.push(Float64Array.from(present(rows[Math.max(chosenIndex, 0)], "a row")));
+    centres.push(Float64Array.from(assertDefined(rows[Math.max(chosenIndex, 0)], "a row")));
   }
   return centres;
 }
@@ -89,7 +89,7 @@ function updateCentroids(rows: readonly Vector[], centres: readonly Centre[]): r
   const counts = centres.map(() => 0);
   const assignments = rows.map((row, index) => {
     const { slot, score } = nearest(centres, row);
-    const sum = present(sums[slot], "a sum");
+    const sum = assertDefined(sums[slot], "a sum");
     for (let dimension = 0; dimension < sum.length; dimension += 1)
       sum[dimension] = (sum[dimension] ?? 0) + (row[dimension] ?? 0);
     counts[slot] = (counts[slot] ?? 0) + 1;
@@ -97,9 +97,9 @@ function updateCentroids(rows: readonly Vector[], centres: readonly Centre[]): r
   });
   if (counts.includes(0)) assignments.sort((a, b) => a.score - b.score || a.at - b.at);
   return centres.map((centre, slot) => {
-    if (counts[slot] !== 0) return normalizeOr(present(sums[slot], "a sum"), centre);
+    if (counts[slot] !== 0) return normalizeOr(assertDefined(sums[slot], "a sum"), centre);
     const row = assignments.shift();
-    return row === undefined ? centre : Float64Array.from(present(rows[row.at], "a row"));
+    return row === undefined ? centre : Float64Array.from(assertDefined(rows[row.at], "a row"));
   });
 }
 
@@ -110,7 +110,10 @@ function sampleRows(rows: readonly Vector[], rng: RngState): readonly Vector[] {
   const shuffled = [...rows];
   for (let index = 0; index < maxRows; index += 1) {
     const swapIndex = index + nextBelow(rng, shuffled.length - index);
-    [shuffled[index], shuffled[swapIndex]] = [present(shuffled[swapIndex], "a row"), present(shuffled[index], "a row")];
+    [shuffled[index], shuffled[swapIndex]] = [
+      assertDefined(shuffled[swapIndex], "a row"),
+      assertDefined(shuffled[index], "a row"),
+    ];
   }
   return shuffled.slice(0, maxRows);
 }

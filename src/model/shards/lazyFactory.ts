@@ -2,7 +2,7 @@
  * Gives access to the sharding code without importing it, so that the page can load it lazily. Import `shardedRun.ts`
  * before opening a sharded cluster.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { Run, RunSnapshot } from "../cluster/run.ts";
 import type { Gauge } from "../observers/lessons/gauge.ts";
 import type { GaugeRequest } from "../observers/lessons/lessonGauges.ts";
@@ -22,7 +22,7 @@ interface ShardedRunFactory {
   /** Makes a run before its first event. */
   begin(config: ShardedConfig, dataset: DatasetContent): Run;
   /** Makes a run that continues from a checkpoint. */
-  goOn(snapshot: RunSnapshot, dataset: DatasetContent): Run;
+  resume(snapshot: RunSnapshot, dataset: DatasetContent): Run;
   /** Starts a measurement for each element of `requests` in a sharded cluster. */
   gauges(run: Run, requests: readonly GaugeRequest[]): readonly Gauge[];
 }
@@ -36,5 +36,5 @@ export function registerShardedFactory(factory: ShardedRunFactory): void {
 
 /** The factory for sharded clusters. Throws if `shardedRun.ts` was not imported. */
 export function getShardedFactory(): ShardedRunFactory {
-  return present(installedFactory, "the code for sharded clusters");
+  return assertDefined(installedFactory, "the code for sharded clusters");
 }

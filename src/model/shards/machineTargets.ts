@@ -24,19 +24,19 @@ export function resolveMachineTarget(
 ): Command | SelectorCommand {
   if (command.kind !== "aimed") return command;
   const { aim, label, verb, was } = command;
-  const { aims, config } = sharded.state;
-  const { found } = aims;
+  const { selectors, config } = sharded.state;
+  const { targetByLabel } = selectors;
   const machine =
     aim === "same"
-      ? found.get(label)
+      ? targetByLabel.get(label)
       : aim === "random"
         ? pickRandomMachine(sharded, verb, isOpen)
         : LEADER_RESOLVERS[kindOfCluster(config.cluster)](sharded, was);
   if (machine === undefined) {
-    found.delete(label);
+    targetByLabel.delete(label);
     return command;
   }
-  found.set(label, machine);
+  targetByLabel.set(label, machine);
   return { ...verb, replicaId: machine };
 }
 
@@ -47,7 +47,7 @@ function pickRandomMachine(
   isOpen: CommandPredicate,
 ): MachineId | undefined {
   const validTargets = state.machines.filter(({ id }) => isOpen({ ...action, replicaId: id }));
-  return validTargets.length === 0 ? undefined : validTargets[nextBelow(state.aims.rng, validTargets.length)]?.id;
+  return validTargets.length === 0 ? undefined : validTargets[nextBelow(state.selectors.rng, validTargets.length)]?.id;
 }
 
 /** For each shard, the machine on which its leader runs; undefined if the shard has no leader. */

@@ -1,6 +1,6 @@
 /** The machines of a sharded cluster. Their faults and partitions also apply to replicas that arrive later. */
 import { type Address, MAX_REPLICAS, type ReplicaId, replicaId } from "../../base/ids.ts";
-import { after, type Micros, NEVER, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { recordFault } from "../cluster/activeFaults.ts";
 import { conditionsAfter, lyingDiskDelay, validateStatus } from "../cluster/faults.ts";
 import { applyPartitionCommand } from "../cluster/partitionCommands.ts";
@@ -46,7 +46,7 @@ export interface MachinesState {
   /** The partitions between machines and clients. This network has no links of its own. */
   readonly network: Network;
   /** The faults in force on the machines, in the order in which they began. */
-  lasting: readonly ActiveFault[];
+  activeFaults: readonly ActiveFault[];
   /** The machine of each replica. */
   readonly table: PlacementTable;
 }
@@ -60,11 +60,11 @@ export function admitMachine(state: MachinesState): void {
   const [neighbour = id] = isNamed ? [] : sideToJoin(network.groups, machineIds);
   const withNewMachine = (group: readonly Address[]) =>
     group.includes(neighbour) && !isNamed ? [...group, id] : group;
-  const partitions = network.divisions.map((division) => ({
+  const partitions = network.partitions.map((division) => ({
     ...division,
     groups: division.groups.map(withNewMachine),
   }));
-  replaceDisconnections(network, { ...network, divisions: partitions });
+  replaceDisconnections(network, { ...network, partitions });
   const running = machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map((machine) => machine.id);
   state.config = { ...state.config, shards: withMachine(state.config.shards, id, running) };
   state.lastMachine = id;
@@ -72,7 +72,7 @@ export function admitMachine(state: MachinesState): void {
 }
 
 /** True if both machines are up and connected in both directions. */
-export function reaches(state: Pick<MachinesState, "machines" | "network">, from: MachineId, to: MachineId): boolean {
+export function canReach(state: Pick<MachinesState, "machines" | "network">, from: MachineId, to: MachineId): boolean {
   const isUp = [from, to].every((id) => machineOf(state, id)?.isUp === true);
   return isUp && !isDisconnected(state.network, from, to) && !isDisconnected(state.network, to, from);
 }
@@ -147,6 +147,6 @@ export function recordOnMachines(state: MachinesState, command: Command, { start
     clearWork(machine.processor, now, machine.isUp);
     machine.isUp = hasEffect(command, "start");
   }
-  if (command.kind === "pause") machine.pausedUntil = command.lasts === undefined ? NEVER : after(now, command.lasts);
+  if (command.kind === "pause") machine.pausedUntil = command.lasts === undefined ? NEVER : addTime(now, command.lasts);
   if (command.kind === "disk") machine.lyingFor = lyingDiskDelay(command);
 }

@@ -1,6 +1,6 @@
 /** Measures in short runs how much load sharded clusters of several sizes can sustain. */
-import { between, micros, seconds, toMillis, ZERO } from "../../base/units.ts";
-import { quantilesOf } from "../observers/quantiles.ts";
+import { micros, seconds, timeBetween, toMillis, ZERO } from "../../base/units.ts";
+import { summarizeLatencies } from "../observers/quantiles.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { defaultVisitTime } from "../protocol/search/searchTime.ts";
@@ -69,17 +69,17 @@ function measureWriteThroughput(config: RunConfig, dataset: DatasetContent, size
 function measureSearchLatency(config: RunConfig, dataset: DatasetContent, size: ShardedClusterSize): number {
   const run = new ShardedRun(createBenchmarkConfig(config, size, { searchesPerSecond: 2 }), dataset);
   const latencies: number[] = [];
-  run.sharded.onAnswer = ({ askedAt, endedAt }) => latencies.push(toMillis(between(askedAt, endedAt)));
+  run.sharded.onAnswer = ({ askedAt, endedAt }) => latencies.push(toMillis(timeBetween(askedAt, endedAt)));
   run.runUntil(micros(END * 4));
   run.sharded.settle();
-  return quantilesOf(latencies).p50 ?? 0;
+  return summarizeLatencies(latencies).p50 ?? 0;
 }
 
 /** Measures the write throughput and search latency of `config` at this size. */
 export function measureCapacity(config: RunConfig, dataset: DatasetContent, size: ShardedClusterSize): ClusterCapacity {
   return {
     ...size,
-    savesPerSecond: measureWriteThroughput(config, dataset, size),
+    writesPerSecond: measureWriteThroughput(config, dataset, size),
     searchTime: measureSearchLatency(config, dataset, size),
   };
 }

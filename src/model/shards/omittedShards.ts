@@ -1,6 +1,6 @@
 /** Decides which shards a search silently leaves out, because its client has reached no replica for `omitAfter`. */
 import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
-import { between, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { type Micros, minTime, NEVER, timeBetween } from "../../base/units.ts";
 import { isDisconnected } from "../network/network.ts";
 import type { MachineId } from "../protocol/shards/shards.ts";
 import { isPaused, type MachinesState, machineOf } from "./machines.ts";
@@ -32,7 +32,7 @@ export function reviewAbsences(state: OmissionState): void {
   if (config.shards.omitAfter === undefined) return;
   state.absences = clientIds(config.workload.clients).map((client, slot) =>
     table.map((machines, shard) => {
-      const until = machines.map((id) => findReturnTime(state, client, id)).reduce(earlier, NEVER);
+      const until = machines.map((id) => findReturnTime(state, client, id)).reduce(minTime, NEVER);
       const previousAbsence = absences?.[slot]?.[shard];
       return until > now
         ? { since: previousAbsence && previousAbsence.until >= now ? previousAbsence.since : now, until }
@@ -54,7 +54,7 @@ export function listOmittedShards(
   const requestedShards = shards ?? [...table.keys()];
   const omittedShards = requestedShards.filter((shard) => {
     const absence = clientAbsences[shard];
-    return absence !== undefined && at < absence.until && between(absence.since, at) >= omitAfter;
+    return absence !== undefined && at < absence.until && timeBetween(absence.since, at) >= omitAfter;
   });
   return omittedShards.length < requestedShards.length ? omittedShards : NO_SHARDS;
 }

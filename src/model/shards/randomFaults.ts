@@ -1,8 +1,8 @@
 /** Random faults in a sharded cluster. Each hits a machine or a zone, except that a single replica rejects writes. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBelow } from "../../base/rng.ts";
-import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { addTime, type Micros, minTime, NEVER } from "../../base/units.ts";
 import { resolveFaultEnd } from "../cluster/activeFaults.ts";
 import { recoveryCommandFor } from "../cluster/faults.ts";
 import type { Command, RandomFaultPlan } from "../protocol/commands.ts";
@@ -41,20 +41,23 @@ function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: Rando
 
 /** Draws a target, if any can be hit, and schedules its faults for now and their ends for later. */
 function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
-  const { randomFaults, now, aims, config } = sharded.state;
-  randomFaults.nextAt = after(now, plan.every);
+  const { randomFaults, now, selectors, config } = sharded.state;
+  randomFaults.nextAt = addTime(now, plan.every);
   const targets = listTargets(sharded, plan)
     .map((faults) => faults.filter((fault) => isPossible(sharded, fault)))
     .filter((faults) => faults.length > 0);
   if (targets.length === 0) return;
-  randomFaults.struck += 1;
+  randomFaults.faultCount += 1;
   const pending = [...randomFaults.pending];
-  for (const { command, recovery, shard } of present(targets[nextBelow(aims.rng, targets.length)], "a target")) {
+  for (const { command, recovery, shard } of assertDefined(
+    targets[nextBelow(selectors.rng, targets.length)],
+    "a target",
+  )) {
     randomFaults.lastFault -= 1;
     const id = config.faults === "together" ? undefined : randomFaults.lastFault;
     pending.push(
       { at: now, command, shard, starts: id },
-      { at: after(now, plan.lasts), command: recovery, shard, ends: id },
+      { at: addTime(now, plan.lasts), command: recovery, shard, ends: id },
     );
   }
   randomFaults.pending = pending.sort((a, b) => a.at - b.at);
@@ -63,13 +66,13 @@ function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
 /** Undefined if the command would end a fault that is over, or that another fault prolongs. */
 function resolveEnd({ state, clusters }: ShardedWorld, dueCommand: InternalCommand): InternalCommand | undefined {
   if (dueCommand.ends === undefined) return dueCommand;
-  const owner = dueCommand.shard === undefined ? state : present(clusters[dueCommand.shard], "a shard");
+  const owner = dueCommand.shard === undefined ? state : assertDefined(clusters[dueCommand.shard], "a shard");
   const resolved = resolveFaultEnd(owner, dueCommand.ends, dueCommand.command);
   return "command" in resolved ? { ...dueCommand, command: resolved.command } : undefined;
 }
 
 export function nextRandomFaultAt({ randomFaults: { nextAt, pending } }: ShardedState): Micros {
-  return earlier(nextAt, pending[0]?.at ?? NEVER);
+  return minTime(nextAt, pending[0]?.at ?? NEVER);
 }
 
 /** Does one piece of the work that is due at {@link nextRandomFaultAt}. An old fault ends before the next is drawn. */
@@ -77,7 +80,7 @@ export function continueRandomFaults(sharded: ShardedWorld): readonly ShardLifec
   const { randomFaults, now } = sharded.state;
   const [dueCommand, ...laterCommands] = randomFaults.pending;
   if (dueCommand === undefined || dueCommand.at > now) {
-    drawTarget(sharded, present(randomFaults.plan, "a plan for random faults"));
+    drawTarget(sharded, assertDefined(randomFaults.plan, "a plan for random faults"));
     return [];
   }
   randomFaults.pending = laterCommands;

@@ -1,9 +1,9 @@
 /** Rebalances replicas when machines join, leave or fail. Each shard moves one replica at a time. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { replicaId, slotOf } from "../../base/ids.ts";
-import { earlier, later, type Micros, NEVER } from "../../base/units.ts";
+import { type Micros, maxTime, minTime, NEVER } from "../../base/units.ts";
 import { nextOperationAt } from "../client/workload.ts";
 import { recordMemberFault } from "../cluster/controllerGroup.ts";
 import { nextEventAt } from "../cluster/lookaheadWindow.ts";
@@ -15,7 +15,7 @@ import { computeTargetPlacement, machinesOfShard } from "../protocol/shards/plac
 import type { MachineId, ReplicaMove } from "../protocol/shards/shards.ts";
 import { reviewSharedGroup } from "./controllerMachines.ts";
 import { placementRulesOf, placementStateOf } from "./failureDetection.ts";
-import { admitMachine, hasCapacity, hostsReplicas, machineOf, reaches, recordOnMachines } from "./machines.ts";
+import { admitMachine, canReach, hasCapacity, hostsReplicas, machineOf, recordOnMachines } from "./machines.ts";
 import { reviewAbsences } from "./omittedShards.ts";
 import { beginMove, continueMove, reportMove, startMovedReplica } from "./replicaMove.ts";
 import type { Move, ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";
@@ -34,7 +34,7 @@ export function applyToMachines(
     return planRebalancing(sharded);
   }
   if (command.kind === "removeMachine") {
-    present(machineOf(state, command.machine), "the machine that leaves").isLeaving = true;
+    assertDefined(machineOf(state, command.machine), "the machine that leaves").isLeaving = true;
     return planRebalancing(sharded);
   }
   recordOnMachines(state, command, numbers);
@@ -57,34 +57,34 @@ export function planRebalancing(sharded: ShardedWorld): readonly ShardLifecycle[
   const plannedTable = table.map((hosts, shard) =>
     hosts.map((machine, slot) => machinesOfShard(targetTable, shard)[slot] ?? machine),
   );
-  state.wanted = deepEqual(plannedTable, table) ? table : plannedTable;
-  const isObsolete = ({ shard, copy, to, phase }: Move) =>
-    phase !== "stopped" && machinesOfShard(state.wanted, shard)[slotOf(copy)] !== to;
+  state.targetTable = deepEqual(plannedTable, table) ? table : plannedTable;
+  const isObsolete = ({ shard, replica, to, phase }: Move) =>
+    phase !== "stopped" && machinesOfShard(state.targetTable, shard)[slotOf(replica)] !== to;
   return moves.filter(isObsolete).flatMap((move) => cancelMove(sharded, move, false));
 }
 
 /** Cancels a move. With `startsAgain`, a replica that had stopped for the move is restarted. */
 export function cancelMove(sharded: ShardedWorld, move: Move, startsAgain: boolean): readonly ShardLifecycle[] {
   const { state, clusters } = sharded;
-  const { shard, copy, from, phase } = move;
+  const { shard, replica, from, phase } = move;
   state.moves = state.moves.filter((candidate) => candidate !== move);
   reportMove(sharded, move, "calledOff");
   if (!startsAgain || phase !== "stopped" || machineOf(state, from)?.isUp !== true) return [];
-  return [{ shard, orders: startMovedReplica(state, present(clusters[shard], "a shard"), shard, copy) }];
+  return [{ shard, requests: startMovedReplica(state, assertDefined(clusters[shard], "a shard"), shard, replica) }];
 }
 
 /** The required moves that have not started, sorted by shard. */
 function listUnstartedMoves({
   table,
-  wanted,
+  targetTable,
   moves,
-}: ShardedState): readonly Pick<ReplicaMove, "shard" | "copy" | "from" | "to">[] {
+}: ShardedState): readonly Pick<ReplicaMove, "shard" | "replica" | "from" | "to">[] {
   return table.flatMap((hosts, shard) =>
     hosts.flatMap((from, slot) => {
-      const [replica, to] = [replicaId(slot + 1), machinesOfShard(wanted, shard)[slot] ?? from];
+      const [replica, to] = [replicaId(slot + 1), machinesOfShard(targetTable, shard)[slot] ?? from];
       if (from === undefined || to === undefined) return [];
-      const isUnderWay = moves.some((move) => move.shard === shard && move.copy === replica);
-      return to === from || isUnderWay ? [] : [{ shard, copy: replica, from, to }];
+      const isUnderWay = moves.some((move) => move.shard === shard && move.replica === replica);
+      return to === from || isUnderWay ? [] : [{ shard, replica, from, to }];
     }),
   );
 }
@@ -98,12 +98,12 @@ export function settleMachines(sharded: ShardedWorld): void {
   }
   reviewSharedGroup(sharded);
   reviewAbsences(state);
-  if (state.wanted === state.table) return;
+  if (state.targetTable === state.table) return;
   for (const route of listUnstartedMoves(state)) {
     const { shard, from, to } = route;
     const isFree =
       !state.moves.some((move) => move.shard === shard) && !machinesOfShard(state.table, shard).includes(to);
-    if (isFree && hasCapacity(state, to) && reaches(state, from, to)) beginMove(sharded, route);
+    if (isFree && hasCapacity(state, to) && canReach(state, from, to)) beginMove(sharded, route);
   }
 }
 
@@ -111,9 +111,9 @@ export function settleMachines(sharded: ShardedWorld): void {
 export function nextMoveAt({ state, clusters }: ShardedWorld): Micros {
   const { moves, workload, now } = state;
   // If nothing happened for a while, the time may have passed.
-  const next = moves.reduce((first, { nextAt }) => earlier(first, later(nextAt, now)), NEVER);
+  const next = moves.reduce((first, { nextAt }) => minTime(first, maxTime(nextAt, now)), NEVER);
   if (next === NEVER || !moves.every(({ isWaiting }) => isWaiting)) return next;
-  const isIdle = clusters.every((cluster) => earlier(nextEventAt(cluster), nextScheduledFaultAt(cluster)) === NEVER);
+  const isIdle = clusters.every((cluster) => minTime(nextEventAt(cluster), nextScheduledFaultAt(cluster)) === NEVER);
   return isIdle && nextOperationAt(workload) === NEVER ? NEVER : next;
 }
 
@@ -121,16 +121,18 @@ export function nextMoveAt({ state, clusters }: ShardedWorld): Micros {
 export function continueMoves(sharded: ShardedWorld): readonly ShardLifecycle[] {
   const { moves, now } = sharded.state;
   const dueMoves = moves.filter(({ nextAt }) => nextAt <= now);
-  const lifecycleRequests = dueMoves.map((move) => ({ shard: move.shard, orders: continueMove(sharded, move) }));
+  const lifecycleRequests = dueMoves.map((move) => ({ shard: move.shard, requests: continueMove(sharded, move) }));
   settleMachines(sharded);
   return lifecycleRequests;
 }
 
 /** All required moves, started or not, sorted by shard. */
 export function listPendingMoves(state: ShardedState): readonly ReplicaMove[] {
-  const startedMoves = state.moves.map(({ shard, copy, from, to, phase, left, total }): ReplicaMove => {
-    return { shard, copy, from, to, phase, done: total === 0 ? 1 : 1 - left / total };
+  const startedMoves = state.moves.map(({ shard, replica, from, to, phase, bytesLeft, total }): ReplicaMove => {
+    return { shard, replica, from, to, phase, fractionDone: total === 0 ? 1 : 1 - bytesLeft / total };
   });
-  const waitingMoves = listUnstartedMoves(state).map((route): ReplicaMove => ({ ...route, phase: "waits", done: 0 }));
-  return [...startedMoves, ...waitingMoves].sort((a, b) => a.shard - b.shard || a.copy - b.copy);
+  const waitingMoves = listUnstartedMoves(state).map(
+    (route): ReplicaMove => ({ ...route, phase: "waits", fractionDone: 0 }),
+  );
+  return [...startedMoves, ...waitingMoves].sort((a, b) => a.shard - b.shard || a.replica - b.replica);
 }

@@ -4,11 +4,21 @@
  * replicas this looks like a restart. A replica never runs in two places.
  */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import { nextUint32, rngStream, Stream } from "../../base/rng.ts";
-import { after, between, earlier, later, type Micros, micros, millis, NEVER, seconds } from "../../base/units.ts";
+import {
+  addTime,
+  type Micros,
+  maxTime,
+  micros,
+  millis,
+  minTime,
+  NEVER,
+  seconds,
+  timeBetween,
+} from "../../base/units.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
 import { dropPartitionedMessages, memberOf } from "../cluster/applyEffects.ts";
 import { lacksController } from "../cluster/controllerFacts.ts";
@@ -28,8 +38,8 @@ import { machinesOfShard } from "../protocol/shards/placement.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards/shards.ts";
 import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";
-import { isCutOffFromController } from "./controllerMachines.ts";
-import { isPaused, machineOf, reaches } from "./machines.ts";
+import { isDisconnectedFromController } from "./controllerMachines.ts";
+import { canReach, isPaused, machineOf } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
 import type { Move, ShardedState, ShardedWorld } from "./state.ts";
 
@@ -44,37 +54,37 @@ const DRAIN_DELAY = millis(60);
 const HashCode = { begun: 1, arrived: 2, calledOff: 3 } as const;
 
 /** Reports an event of a move to the run hash and to the observer. */
-export function reportMove(sharded: ShardedWorld, { shard, copy, from, to }: Move, stage: MoveEvent["what"]): void {
+export function reportMove(sharded: ShardedWorld, { shard, replica, from, to }: Move, stage: MoveEvent["stage"]): void {
   const { hash, now: at } = sharded.state;
   feedInteger(hash, at);
-  for (const number of [HashCode[stage], shard, copy, from, to]) feedUint32(hash, number);
-  const event: MoveEvent = { at, what: stage, shard, copy, from, to };
-  if (stage === "arrived") sharded.state.arrived.push(event);
+  for (const number of [HashCode[stage], shard, replica, from, to]) feedUint32(hash, number);
+  const event: MoveEvent = { at, stage, shard, replica, from, to };
+  if (stage === "arrived") sharded.state.completedMoves.push(event);
   sharded.onMove?.(event);
 }
 
 /** Starts moving a replica to another machine. */
-export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard" | "copy" | "from" | "to">): void {
+export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard" | "replica" | "from" | "to">): void {
   const { state, clusters } = sharded;
-  const { shard, copy, from, to } = route;
+  const { shard, replica, from, to } = route;
   state.movesBegun += 1;
   // Each move has its own random streams.
   const seed = nextUint32(rngStream(state.config.seed, Stream.move, state.movesBegun));
-  const bytes = bytesOfDisk(memberOf(present(clusters[shard], "a shard"), copy).disk);
+  const bytes = bytesOfDisk(memberOf(assertDefined(clusters[shard], "a shard"), replica).disk);
   const move: Move = {
-    ...{ shard, copy, from, to },
+    ...{ shard, replica, from, to },
     phase: "copies",
-    left: bytes,
+    bytesLeft: bytes,
     total: bytes,
     isCopied: false,
-    underWay: undefined,
+    bytesInFlight: undefined,
     window: CHUNKS_AT_ONCE.first,
-    there: createLink(seed, from, to),
-    back: createLink(seed, to, from),
+    outboundLink: createLink(seed, from, to),
+    returnLink: createLink(seed, to, from),
     nextAt: state.now,
     isWaiting: false,
     waitsFrom: state.now,
-    asked: [],
+    triedLeaders: [],
     committed: undefined,
   };
   state.moves = [...state.moves, move].sort((a, b) => a.shard - b.shard);
@@ -84,37 +94,37 @@ export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard
 /** Continues a move that is due. Everything before this instant must have happened in every shard. */
 export function continueMove(sharded: ShardedWorld, move: Move): readonly LifecycleRequest[] {
   const { state, clusters } = sharded;
-  const cluster = present(clusters[move.shard], "a shard");
-  const hasChunkArrived = move.underWay !== undefined;
-  move.left -= move.underWay ?? 0;
-  move.underWay = undefined;
+  const cluster = assertDefined(clusters[move.shard], "a shard");
+  const hasChunkArrived = move.bytesInFlight !== undefined;
+  move.bytesLeft -= move.bytesInFlight ?? 0;
+  move.bytesInFlight = undefined;
   move.isWaiting = false;
   if (!canTransfer(state, move)) return scheduleCheck(state, move);
   if (move.phase === "stopped")
-    return hasChunkArrived ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.left);
+    return hasChunkArrived ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.bytesLeft);
   const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
   const wasLost = move.phase === "copies" && !hasChunkArrived;
-  if (!move.isCopied || wasLost || move.left > chunk) {
+  if (!move.isCopied || wasLost || move.bytesLeft > chunk) {
     move.phase = "copies";
     if (state.config.cluster.copying === "pipelined") return sendWindow(state, move);
-    move.isCopied = move.left <= chunk;
-    return sendChunk(state, move, Math.min(move.left, chunk));
+    move.isCopied = move.bytesLeft <= chunk;
+    return sendChunk(state, move, Math.min(move.bytesLeft, chunk));
   }
   // A transfer and a restart both need the controller. A transfer that cannot finish would only hold up writes.
-  if (lacksController(cluster, move.copy) || isCutOffFromController(state, move.to)) {
+  if (lacksController(cluster, move.replica) || isDisconnectedFromController(state, move.to)) {
     move.phase = "ready";
     return scheduleCheck(state, move);
   }
   // A shard's only replica cannot transfer leadership, and has nobody to wait for.
   if (cluster.members.length > 1) {
-    if (liveLeader(cluster)?.id === move.copy) {
+    if (liveLeader(cluster)?.id === move.replica) {
       move.phase = "handsOver";
       handOver(sharded, cluster, move);
       return scheduleCheck(state, move);
     }
     if (move.phase === "handsOver") {
       move.phase = "ready";
-      move.nextAt = after(state.now, DRAIN_DELAY);
+      move.nextAt = addTime(state.now, DRAIN_DELAY);
       return [];
     }
     move.phase = "ready";
@@ -128,14 +138,14 @@ function votersIn(cluster: ClusterState): ClusterState["members"] {
 }
 
 function canTransfer(state: ShardedState, { from, to }: Move): boolean {
-  const isAway = (id: MachineId) => isPaused(present(machineOf(state, id), "a machine of a move"), state.now);
-  return reaches(state, from, to) && !isAway(from) && !isAway(to);
+  const isAway = (id: MachineId) => isPaused(assertDefined(machineOf(state, id), "a machine of a move"), state.now);
+  return canReach(state, from, to) && !isAway(from) && !isAway(to);
 }
 
 /** Makes a move wait, and schedules its next check. */
 function scheduleCheck({ now }: ShardedState, move: Move): readonly LifecycleRequest[] {
-  const checkDelay = later(POLL_INTERVAL, micros(Math.floor(between(move.waitsFrom, now) / 8)));
-  move.nextAt = after(now, earlier(checkDelay, MAX_POLL_INTERVAL));
+  const checkDelay = maxTime(POLL_INTERVAL, micros(Math.floor(timeBetween(move.waitsFrom, now) / 8)));
+  move.nextAt = addTime(now, minTime(checkDelay, MAX_POLL_INTERVAL));
   move.isWaiting = true;
   return [];
 }
@@ -145,7 +155,7 @@ export function checkWaitingSoon({ moves, now }: ShardedState): void {
   for (const move of moves) {
     if (!move.isWaiting) continue;
     move.waitsFrom = now;
-    move.nextAt = earlier(move.nextAt, after(now, POLL_INTERVAL));
+    move.nextAt = minTime(move.nextAt, addTime(now, POLL_INTERVAL));
   }
 }
 
@@ -160,18 +170,18 @@ function bytesOfItems({ workload: { catalogue } }: ShardedState, items: number):
  */
 function sendWindow(state: ShardedState, move: Move): readonly LifecycleRequest[] {
   const chunk = bytesOfItems(state, SMALL_CHUNK);
-  const bytes = Math.min(move.left, move.window * chunk);
+  const bytes = Math.min(move.bytesLeft, move.window * chunk);
   let [sentCount, arrivedCount, end] = [0, 0, state.now];
   do {
     const part = Math.min(chunk, bytes - sentCount);
     sendChunk(state, move, part);
-    if (arrivedCount === sentCount) arrivedCount += move.underWay ?? 0;
+    if (arrivedCount === sentCount) arrivedCount += move.bytesInFlight ?? 0;
     sentCount += part;
-    end = later(end, move.nextAt);
+    end = maxTime(end, move.nextAt);
   } while (sentCount < bytes);
   move.window = arrivedCount === bytes ? Math.min(2 * move.window, CHUNKS_AT_ONCE.most) : CHUNKS_AT_ONCE.first;
-  move.isCopied = arrivedCount === move.left;
-  move.underWay = arrivedCount;
+  move.isCopied = arrivedCount === move.bytesLeft;
+  move.bytesInFlight = arrivedCount;
   move.nextAt = end;
   return [];
 }
@@ -181,18 +191,18 @@ function sendChunk({ now, config }: ShardedState, move: Move, bytes: number): re
   const { network, cluster } = config;
   const { from, to } = move;
   const { minimumLatency } = network;
-  const outbound = transmit(move.there, qualityOf(network, from, to), minimumLatency, {
+  const outbound = transmit(move.outboundLink, qualityOf(network, from, to), minimumLatency, {
     ...{ at: now, messageClass: "request", bytes: HEADER_BYTES + bytes },
   });
-  const reply = transmit(move.back, qualityOf(network, to, from), minimumLatency, {
+  const reply = transmit(move.returnLink, qualityOf(network, to, from), minimumLatency, {
     ...{ at: outbound.arriveAt, messageClass: "reply", bytes: HEADER_BYTES },
   });
   move.waitsFrom = now;
-  const isLost = outbound.lost || (reply.lost && move.phase !== "stopped");
-  move.underWay = isLost ? undefined : bytes;
+  const isLost = outbound.isLost || (reply.isLost && move.phase !== "stopped");
+  move.bytesInFlight = isLost ? undefined : bytes;
   // The last chunk needs no reply, because the replica starts when that chunk arrives.
   const end: Micros = move.phase === "stopped" ? outbound.arriveAt : reply.arriveAt;
-  move.nextAt = isLost ? later(end, after(now, cluster.heartbeatInterval)) : end;
+  move.nextAt = isLost ? maxTime(end, addTime(now, cluster.heartbeatInterval)) : end;
   return [];
 }
 
@@ -202,42 +212,44 @@ function sendChunk({ now, config }: ShardedState, move: Move, bytes: number): re
  */
 function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): void {
   const { state } = sharded;
-  const { shard, copy, asked } = move;
-  if (memberOf(cluster, copy).status.handsOverTo !== undefined) return;
+  const { shard, replica, triedLeaders } = move;
+  if (memberOf(cluster, replica).status.handsOverTo !== undefined) return;
   const leaderMachines = leaderMachinesOf(sharded);
   const rankedVoters = votersIn(cluster)
-    .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused && !lacksController(cluster, id))
-    .filter(({ id }) => !isDisconnected(cluster.network, copy, id) && !isDisconnected(cluster.network, id, copy))
+    .filter(
+      ({ id, alive, conditions }) => id !== replica && alive && !conditions.paused && !lacksController(cluster, id),
+    )
+    .filter(({ id }) => !isDisconnected(cluster.network, replica, id) && !isDisconnected(cluster.network, id, replica))
     .map(({ id }) => {
-      const machine = present(machinesOfShard(state.table, shard)[slotOf(id)], "a copy's machine");
+      const machine = assertDefined(machinesOfShard(state.table, shard)[slotOf(id)], "a copy's machine");
       const isLeaving = machineOf(state, machine)?.isLeaving === true;
       const leaderLoad =
         leaderMachines.filter((leaderMachine) => leaderMachine === machine).length +
         (isLeaving ? leaderMachines.length : 0);
-      return { id, machine, burden: leaderLoad };
+      return { id, machine, leaderLoad };
     })
-    .sort((a, b) => a.burden - b.burden || a.machine - b.machine);
-  const untriedVoter = rankedVoters.find(({ id }) => !asked.includes(id));
+    .sort((a, b) => a.leaderLoad - b.leaderLoad || a.machine - b.machine);
+  const untriedVoter = rankedVoters.find(({ id }) => !triedLeaders.includes(id));
   const next = (untriedVoter ?? rankedVoters[0])?.id;
   if (next === undefined) return;
-  move.asked = untriedVoter === undefined ? [next] : [...asked, next];
+  move.triedLeaders = untriedVoter === undefined ? [next] : [...triedLeaders, next];
   executeCommand(cluster, { kind: "transfer", replicaId: next }, { by: "move" });
 }
 
 /** True if the other replicas are up, and have everything that was committed when this replica was ready to stop. */
 function haveOthersCaughtUp(cluster: ClusterState, move: Move): boolean {
-  const otherVoters = votersIn(cluster).filter(({ id }) => id !== move.copy);
-  if (otherVoters.some(({ alive, conditions, status }) => !alive || conditions.paused || status.quarantined))
+  const otherVoters = votersIn(cluster).filter(({ id }) => id !== move.replica);
+  if (otherVoters.some(({ alive, conditions, status }) => !alive || conditions.paused || status.isQuarantined))
     return false;
-  if (cluster.controller !== undefined && wouldLoseQuorum(cluster, [move.copy])) return false;
+  if (cluster.controller !== undefined && wouldLoseQuorum(cluster, [move.replica])) return false;
   return CATCH_UP_CHECKS[kindOfCluster(cluster.config.cluster)](cluster, move);
 }
 
 const CATCH_UP_CHECKS: Readonly<Record<ClusterKind, (cluster: ClusterState, move: Move) => boolean>> = {
   led: haveCommitted,
   // A pending hint shows that its recipient is behind. Only the moving replica may be behind.
-  leaderless: ({ members }, { copy }) =>
-    members.every(({ disk }) => disk.peerDisk?.hints.every(({ to }) => to === copy) !== false),
+  leaderless: ({ members }, { replica }) =>
+    members.every(({ disk }) => disk.leaderlessDisk?.hints.every(({ to }) => to === replica) !== false),
 };
 
 /** True once all other voters have reached the commit index from when the moving replica was ready to stop. */
@@ -246,28 +258,28 @@ function haveCommitted(cluster: ClusterState, move: Move): boolean {
   if (leader === undefined) return false;
   move.committed ??= leader.status.commitIndex;
   const { committed } = move;
-  return votersIn(cluster).every(({ id, status }) => id === move.copy || status.commitIndex >= committed);
+  return votersIn(cluster).every(({ id, status }) => id === move.replica || status.commitIndex >= committed);
 }
 
 /** Flushes the replica's disk and stops the replica. */
 function stopForMove(state: ShardedState, cluster: ClusterState, move: Move): readonly LifecycleRequest[] {
   move.phase = "stopped";
-  flushDisk(memberOf(cluster, move.copy));
-  sendChunk(state, move, move.left);
-  return executeCommand(cluster, { kind: "crash", replicaId: move.copy }, { by: "move" });
+  flushDisk(memberOf(cluster, move.replica));
+  sendChunk(state, move, move.bytesLeft);
+  return executeCommand(cluster, { kind: "crash", replicaId: move.replica }, { by: "move" });
 }
 
 /** Completes a move by starting the replica on its new machine. */
 function completeMove(sharded: ShardedWorld, cluster: ClusterState, move: Move): readonly LifecycleRequest[] {
   const { state } = sharded;
-  const { shard, copy, to } = move;
+  const { shard, replica, to } = move;
   state.table = state.table.map((hosts, index) =>
-    index === shard ? hosts.map((machine, slot) => (slot === slotOf(copy) ? to : machine)) : hosts,
+    index === shard ? hosts.map((machine, slot) => (slot === slotOf(replica) ? to : machine)) : hosts,
   );
   state.moves = state.moves.filter((candidate) => candidate !== move);
   reportMove(sharded, move, "arrived");
   syncShardNetwork(state, shard, cluster);
-  return startMovedReplica(state, cluster, shard, copy);
+  return startMovedReplica(state, cluster, shard, replica);
 }
 
 /** Updates a shard's links and partitions to match the machines that host its replicas. */
@@ -276,7 +288,7 @@ export function syncShardNetwork(state: ShardedState, shard: number, cluster: Cl
   cluster.config = { ...cluster.config, network: networkForShard(hosts, state.config) };
   replaceDisconnections(cluster.network, disconnectionsForShard(hosts, state.network, cluster.network));
   dropPartitionedMessages(cluster);
-  cluster.monitor?.configured(cluster);
+  cluster.monitor?.onConfigChange(cluster);
 }
 
 /** Starts a replica that stopped for a move. */
@@ -297,16 +309,16 @@ export function inheritMachineFaults(
   shard: number,
   replica: ReplicaId,
 ): void {
-  const machine = present(
-    machineOf(state, present(machinesOfShard(state.table, shard)[slotOf(replica)], "a copy's machine")),
+  const machine = assertDefined(
+    machineOf(state, assertDefined(machinesOfShard(state.table, shard)[slotOf(replica)], "a copy's machine")),
     "a machine",
   );
   const member = memberOf(cluster, replica);
   const startsPaused = isPaused(machine, state.now);
   member.conditions = { ...machine.conditions, paused: startsPaused, ...pickOwnConditions(member.conditions) };
-  member.lying = machine.lyingFor === undefined ? undefined : beginLying(member.disk, machine.lyingFor);
+  member.lyingDisk = machine.lyingFor === undefined ? undefined : beginLying(member.disk, machine.lyingFor);
   if (startsPaused && machine.pausedUntil < NEVER) {
     const resumeCommand = { command: { kind: "resume", replicaId: replica }, by: "time" } as const;
-    scheduleCommand(cluster, between(state.now, machine.pausedUntil), resumeCommand);
+    scheduleCommand(cluster, timeBetween(state.now, machine.pausedUntil), resumeCommand);
   }
 }

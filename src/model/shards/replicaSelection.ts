@@ -1,8 +1,8 @@
 /** Chooses which replica of each shard receives a client's reads and searches. */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { type ClientId, clientSlotOf, type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
 import { nextBelow, type RngState, rngStream, Stream } from "../../base/rng.ts";
-import { after, between, type Micros } from "../../base/units.ts";
+import { addTime, type Micros, timeBetween } from "../../base/units.ts";
 import { type ClientState, READS_PER_HEDGE } from "../client/state.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { linkKey } from "../network/network.ts";
@@ -21,7 +21,7 @@ interface LoadReport extends ReportedLoad {
 export interface RoutingState {
   readonly rng: RngState;
   /** The latest load report from each machine to each client, by link key. */
-  readonly told: Map<number, LoadReport>;
+  readonly loadReports: Map<number, LoadReport>;
 }
 
 /** The state that replica selection depends on. */
@@ -37,15 +37,20 @@ interface RoutingContext {
 }
 
 export function createRouting(seed: number): RoutingState {
-  return { rng: rngStream(seed, Stream.routing), told: new Map() };
+  return { rng: rngStream(seed, Stream.routing), loadReports: new Map() };
 }
 
 /** Records what an answer told `client` about `machine`. Answers of several shards may be recorded in any order. */
-export function recordWork({ told }: RoutingState, client: ClientId, machine: MachineId, report: LoadReport): void {
+export function recordWork(
+  { loadReports }: RoutingState,
+  client: ClientId,
+  machine: MachineId,
+  report: LoadReport,
+): void {
   const key = linkKey(client, machine);
-  const last = told.get(key);
+  const last = loadReports.get(key);
   if (last === undefined || report.at > last.at || (report.at === last.at && report.shard >= last.shard))
-    told.set(key, report);
+    loadReports.set(key, report);
 }
 
 /**
@@ -53,18 +58,21 @@ export function recordWork({ told }: RoutingState, client: ClientId, machine: Ma
  * read at a time until it replies, and only if the client can afford to hedge that read.
  */
 function responsiveReplicas(
-  { known, open, inHand }: ClientState,
+  { backoffs, openOperations, hedgeBudget }: ClientState,
   now: Micros,
   { askAgainAfter }: WorkloadConfig,
 ): readonly ReplicaId[] {
-  return replicaIds(known.length).filter((replica) => {
-    const { until, silences, isVoter, isDown } = present(known[slotOf(replica)], "a copy that the client knows");
+  return replicaIds(backoffs.length).filter((replica) => {
+    const { until, silences, isVoter, isDown } = assertDefined(
+      backoffs[slotOf(replica)],
+      "a copy that the client knows",
+    );
     if (until > now || !isVoter || isDown) return false;
     const hasBeenSilent = silences > 0;
-    if (hasBeenSilent && askAgainAfter > 0 && inHand.credit < READS_PER_HEDGE) return false;
-    return !open.some(({ ask, awaiting, target, sentAt }) => {
-      if (ask.kind === "write" || !awaiting || target !== replica) return false;
-      return hasBeenSilent || (askAgainAfter > 0 && after(sentAt, askAgainAfter) <= now);
+    if (hasBeenSilent && askAgainAfter > 0 && hedgeBudget.credit < READS_PER_HEDGE) return false;
+    return !openOperations.some(({ request, isAwaitingReply, target, sentAt }) => {
+      if (request.kind === "write" || !isAwaitingReply || target !== replica) return false;
+      return hasBeenSilent || (askAgainAfter > 0 && addTime(sentAt, askAgainAfter) <= now);
     });
   });
 }
@@ -72,11 +80,11 @@ function responsiveReplicas(
 /** The number of the client's open requests at each machine. */
 function countOpenByMachine({ state: { router, table } }: RoutingContext, client: ClientId): Map<MachineId, number> {
   const openByMachine = new Map<MachineId, number>();
-  for (const question of router.open) {
+  for (const question of router.openRequests) {
     if (question.client !== client) continue;
-    for (const { shard, outcome, asked } of question.parts) {
-      const last = outcome === "open" ? asked.at(-1) : undefined;
-      const machine = last && machinesOfShard(table, shard)[slotOf(last.copy)];
+    for (const { shard, outcome, queriedReplicas } of question.parts) {
+      const last = outcome === "open" ? queriedReplicas.at(-1) : undefined;
+      const machine = last && machinesOfShard(table, shard)[slotOf(last.replica)];
       if (machine !== undefined) openByMachine.set(machine, (openByMachine.get(machine) ?? 0) + 1);
     }
   }
@@ -85,7 +93,9 @@ function countOpenByMachine({ state: { router, table } }: RoutingContext, client
 
 /** Estimates a machine's queueing delay from the rest of its last reported delay and the client's open requests. */
 function expectedWait(last: LoadReport | undefined, openCount: number, now: Micros): number {
-  return last === undefined ? 0 : Math.max(0, last.waited - between(last.at, now)) + openCount * last.took;
+  return last === undefined
+    ? 0
+    : Math.max(0, last.queueTime - timeBetween(last.at, now)) + openCount * last.serviceTime;
 }
 
 /** Chooses a replica in each of `shards` for the client's next read or search. */
@@ -94,30 +104,32 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
     config,
     now,
     table,
-    routing: { rng, told },
+    routing: { rng, loadReports },
   } = sharded.state;
   const { routing } = config.shards;
   const openByMachine = routing === "leastBusy" ? countOpenByMachine(sharded, id) : new Map<MachineId, number>();
   for (const shard of shards) {
-    const client = present(sharded.clusters[shard], "a shard").clients[clientSlotOf(id)];
+    const client = assertDefined(sharded.clusters[shard], "a shard").clients[clientSlotOf(id)];
     // A command may name a client that does not exist. The shards refuse it, and say why.
     if (client === undefined) return;
-    const { home, readsAt = home } = client;
+    const { homeReplica, readsAt = homeReplica } = client;
     const prompt = routing === "next" ? [] : responsiveReplicas(client, now, config.workload);
     const replicas = prompt.filter((replica) => machinesOfShard(table, shard)[slotOf(replica)] !== undefined);
-    if (routing === "nearest" && !replicas.includes(home)) {
+    if (routing === "nearest" && !replicas.includes(homeReplica)) {
       client.readsAt = replicas.find((replica) => replica > readsAt) ?? replicas[0];
     } else if (routing === "random") {
       client.readsAt = replicas[nextBelow(rng, replicas.length)];
     } else if (routing === "leastBusy") {
       const waits = replicas.map((replica) => {
-        const machine = present(machinesOfShard(table, shard)[slotOf(replica)], "a copy's machine");
-        const wait = expectedWait(told.get(linkKey(id, machine)), openByMachine.get(machine) ?? 0, now);
-        return { copy: replica, machine, wait };
+        const machine = assertDefined(machinesOfShard(table, shard)[slotOf(replica)], "a copy's machine");
+        const wait = expectedWait(loadReports.get(linkKey(id, machine)), openByMachine.get(machine) ?? 0, now);
+        return { replica, machine, wait };
       });
       // Of machines that are equally busy, the nearest one is asked.
-      const [fastest] = waits.sort((a, b) => a.wait - b.wait || Number(b.copy === home) - Number(a.copy === home));
-      client.readsAt = fastest?.copy;
+      const [fastest] = waits.sort(
+        (a, b) => a.wait - b.wait || Number(b.replica === homeReplica) - Number(a.replica === homeReplica),
+      );
+      client.readsAt = fastest?.replica;
       if (fastest !== undefined) openByMachine.set(fastest.machine, (openByMachine.get(fastest.machine) ?? 0) + 1);
     } else client.readsAt = undefined;
   }

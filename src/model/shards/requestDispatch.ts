@@ -1,6 +1,6 @@
 /** Opens a request to several shards, for the workload or for a command. */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { embedUserVector } from "../client/userVectors.ts";
 import { takeNextOperation } from "../client/workload.ts";
 import { enqueueClientInput } from "../cluster/applyEffects.ts";
@@ -31,7 +31,7 @@ export interface DispatchWorld extends ShardedWorld {
 /** Sends the workload's next request to its shards. It enters the run hash only when it is passed to `settle` or `recordRequestStart`. */
 export function dispatchNextRequest(world: DispatchWorld): ScatterRequest {
   const { workload, config, router } = world.state;
-  const { at, client, ask } = takeNextOperation(workload, config.workload);
+  const { at, client, request: ask } = takeNextOperation(workload, config.workload);
   const shards = shardsForRequest(world, ask);
   if (ask.kind === "write" && ask.operation.kind === "put") {
     pinItemToShard(world, { id: ask.operation.id, values: ask.operation.embedding.values });
@@ -44,7 +44,7 @@ export function dispatchNextRequest(world: DispatchWorld): ScatterRequest {
   for (const [index, shard] of shards.entries()) {
     if (omittedShards?.includes(shard)) continue;
     const openInOtherShards = openElsewhere[index] ?? 0;
-    enqueueClientInput(clusterOfShard(world, shard), client, { kind: "ask", ask, openInOtherShards }, at);
+    enqueueClientInput(clusterOfShard(world, shard), client, { kind: "ask", request: ask, openInOtherShards }, at);
   }
   const question = { client, askedAt: at, isRead: ask.kind === "read", k: search?.k, near: survey };
   const request = openScatterRequest(router, question, shards);
@@ -61,11 +61,12 @@ function omitParts(
   k: number,
 ): void {
   for (const shard of omittedShards) {
-    const part = present(findPart(request, shard), "the part of an omitted shard");
+    const part = assertDefined(findPart(request, shard), "the part of an omitted shard");
     const { monitor } = clusterOfShard(world, shard);
     part.outcome = "omitted";
     part.endedAt = request.askedAt;
-    if (world.checksAnswers && monitor instanceof RunMonitor) part.judged = beginAnswerCheck(monitor.truth, query, k);
+    if (world.checksAnswers && monitor instanceof RunMonitor)
+      part.answerCheck = beginAnswerCheck(monitor.truth, query, k);
   }
 }
 
@@ -86,7 +87,10 @@ export function recordCommandedRequest(
     const request = openScatterRequest(router, { ...question, isCommanded: true }, shards);
     if (search && query) {
       omitParts(world, request, omittedShards, query, search.k);
-      world.state.commandedTruth = { number: request.number, best: findBestItems(world.clusters, query, search.k) };
+      world.state.commandedTruth = {
+        number: request.number,
+        trueNearest: findBestItems(world.clusters, query, search.k),
+      };
     }
     recordRequestStart(world, request);
   } else if (command.kind === "retry") {
@@ -103,5 +107,5 @@ export function recordRequestStart(world: ShardedWorld, request: ScatterRequest)
 }
 
 export function clusterOfShard(world: ShardedWorld, shard: number): ClusterState {
-  return present(world.clusters[shard], "a shard");
+  return assertDefined(world.clusters[shard], "a shard");
 }

@@ -2,7 +2,7 @@
 
 import { formatList } from "../../base/formatText.ts";
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import { after, between, type Micros } from "../../base/units.ts";
+import { addTime, type Micros, timeBetween } from "../../base/units.ts";
 import { replacePlannedStop } from "../cluster/activeFaults.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
 import { committedMembers } from "../cluster/membership.ts";
@@ -23,9 +23,9 @@ import { hasController } from "../protocol/config/clusterTraits.ts";
 import { wouldLoseMajority } from "../protocol/controller/controllerMembers.ts";
 import { machinesOfShard } from "../protocol/shards/placement.ts";
 import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards/shards.ts";
-import { machineOf, reaches } from "./machines.ts";
+import { canReach, machineOf } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
-import { countWriteHarm } from "./restartOutcome.ts";
+import { countWriteLosses } from "./restartOutcome.ts";
 import type { RollingRestartState, ShardedState, ShardedWorld } from "./state.ts";
 
 /** Validates a command that starts or cancels a rolling restart. */
@@ -39,7 +39,7 @@ export function validateRollingRestart({ restarts }: ShardedState, { kind }: Com
 /** Starts or cancels a rolling restart. After a cancellation, machines that are already down still come back. */
 export function applyRestartCommand({ state, clusters }: ShardedWorld, command: Command): void {
   if (command.kind === "cancelOrder" && state.restarts !== undefined) {
-    state.restarts.open = [];
+    state.restarts.pendingMachines = [];
     state.restarts.isCancelled = true;
   }
   if (command.kind !== "restartAll") return;
@@ -49,13 +49,13 @@ export function applyRestartCommand({ state, clusters }: ShardedWorld, command: 
   state.restarts = {
     plan,
     startedAt: now,
-    harmBefore: countWriteHarm(clusters),
-    open: pendingMachines,
-    turn: [],
+    initialLosses: countWriteLosses(clusters),
+    pendingMachines,
+    batch: [],
     stopped: [],
     phase: "catchesUp",
     waitsFrom: now,
-    waiting: [],
+    pendingCommands: [],
     targets: [],
     nextAt: now,
   };
@@ -83,10 +83,10 @@ export function recordCrashDuringRestart(
 /** The remaining batches of running machines. With `leaderLast`, the batch that leads the fewest shards comes first. */
 function remainingBatches(
   sharded: ShardedWorld,
-  { plan, open }: RollingRestartState,
+  { plan, pendingMachines }: RollingRestartState,
 ): readonly (readonly MachineId[])[] {
   const { state } = sharded;
-  const running = open.filter((id) => machineOf(state, id)?.isUp === true);
+  const running = pendingMachines.filter((id) => machineOf(state, id)?.isUp === true);
   const zoneAt = (id: MachineId) => (plan.byZone ? zoneOf(state.config.shards, id) : undefined);
   const batches = running.map((id) =>
     running.filter((leaderMachine) => leaderMachine === id || zoneAt(id)?.machines.includes(leaderMachine)),
@@ -116,19 +116,19 @@ function canSpare({ state, clusters }: ShardedWorld, batch: readonly MachineId[]
  * Transfers leadership away from the machines that restart next, preferably to machines that have already restarted.
  * Returns true if any transfer began.
  */
-function handOver(sharded: ShardedWorld, { plan, turn, open }: RollingRestartState): boolean {
+function handOver(sharded: ShardedWorld, { plan, batch, pendingMachines }: RollingRestartState): boolean {
   const { state, clusters } = sharded;
   const leaderMachines = leaderMachinesOf(sharded);
   const handoverShards = clusters.filter((cluster, shard) => {
     const leaderMachine = leaderMachines[shard];
-    if (leaderMachine === undefined || !turn.includes(leaderMachine)) return false;
-    const isRequired = plan.caughtUp && mustTransferFirst(cluster, votersOn(state, cluster, shard, turn));
+    if (leaderMachine === undefined || !batch.includes(leaderMachine)) return false;
+    const isRequired = plan.caughtUp && mustTransferFirst(cluster, votersOn(state, cluster, shard, batch));
     if (!plan.handOver && !isRequired) return false;
     const successors = committedMembers(cluster).voters.flatMap((replicaId) => {
       const machine = machinesOfShard(state.table, shard)[slotOf(replicaId)];
-      if (machine === undefined || turn.includes(machine) || !reaches(state, leaderMachine, machine)) return [];
+      if (machine === undefined || batch.includes(machine) || !canReach(state, leaderMachine, machine)) return [];
       if (cannotBeAppointed(cluster, replicaId)) return [];
-      return [{ replicaId, isRestarted: !open.includes(machine) }];
+      return [{ replicaId, isRestarted: !pendingMachines.includes(machine) }];
     });
     const next = successors.find(({ isRestarted }) => isRestarted) ?? successors[0];
     if (next !== undefined) executeCommand(cluster, { kind: "transfer", replicaId: next.replicaId }, { by: "order" });
@@ -138,9 +138,9 @@ function handOver(sharded: ShardedWorld, { plan, turn, open }: RollingRestartSta
 }
 
 /** True once every voter on the machines that just restarted has caught up. */
-function haveCaughtUp({ state, clusters }: ShardedWorld, { turn, targets }: RollingRestartState): boolean {
+function haveCaughtUp({ state, clusters }: ShardedWorld, { batch, targets }: RollingRestartState): boolean {
   const laggingShards = clusters.filter((cluster, shard) => {
-    const stoppedVoters = votersOn(state, cluster, shard, turn);
+    const stoppedVoters = votersOn(state, cluster, shard, batch);
     const work = targets[shard] ?? { target: undefined };
     targets[shard] = work;
     return !stoppedVoters.every((id) => hasCaughtUp(cluster, work, id));
@@ -148,20 +148,28 @@ function haveCaughtUp({ state, clusters }: ShardedWorld, { turn, targets }: Roll
   return laggingShards.length === 0;
 }
 
-function endRestart(state: ShardedState, { startedAt, harmBefore, open, isCancelled }: RollingRestartState): void {
+function endRestart(
+  state: ShardedState,
+  { startedAt, initialLosses, pendingMachines, isCancelled }: RollingRestartState,
+): void {
   state.restarts = undefined;
-  state.lastRestart = { from: startedAt, to: state.now, isComplete: open.length === 0 && !isCancelled, harmBefore };
+  state.lastRestart = {
+    from: startedAt,
+    to: state.now,
+    isComplete: pendingMachines.length === 0 && !isCancelled,
+    initialLosses,
+  };
 }
 
 /** Ends a restart that has waited too long, and reports the machines that it omits. */
 function abandon({ state, clusters, onIgnored }: ShardedWorld, restarts: RollingRestartState): void {
-  const { plan, open, turn, phase } = restarts;
+  const { plan, pendingMachines, batch, phase } = restarts;
   endRestart(state, restarts);
   const reason =
     phase === "spares"
       ? `stopping another machine would ${hasController(state.config.cluster) ? "stop writes to a shard" : "leave a shard without a quorum"}`
-      : `${formatList(turn.map(machineName))} did not catch up`;
-  const abandonment = describeAbandonedRestart(reason, open.map(machineName));
+      : `${formatList(batch.map(machineName))} did not catch up`;
+  const abandonment = describeAbandonedRestart(reason, pendingMachines.map(machineName));
   const rejection = { command: { kind: "restartAll", ...plan }, problem: abandonment } as const;
   onIgnored?.(rejection.command, rejection.problem);
   for (const cluster of clusters) reportWorldEvent(cluster, state.now, { kind: "commandIgnored", ...rejection });
@@ -170,53 +178,54 @@ function abandon({ state, clusters, onIgnored }: ShardedWorld, restarts: Rolling
 /** Starts the next batch unless the restart has to wait, and returns the time of the next step. */
 function beginBatch(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
   const { state } = sharded;
-  const { plan, open } = restarts;
+  const { plan, pendingMachines } = restarts;
   const { now } = state;
   const batches = remainingBatches(sharded, restarts);
   if (batches.length === 0) {
     endRestart(state, restarts);
     return now;
   }
-  const awaitsHints = restarts.turn.length > 0 && isDraining(state.config.cluster, between(restarts.waitsFrom, now));
+  const awaitsHints =
+    restarts.batch.length > 0 && isDraining(state.config.cluster, timeBetween(restarts.waitsFrom, now));
   const isBehind = awaitsHints || (plan.caughtUp && !haveCaughtUp(sharded, restarts));
-  const hasTimedOut = between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT;
+  const hasTimedOut = timeBetween(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT;
   const batch = isBehind
     ? undefined
     : batches.find((candidate) => !plan.caughtUp || canSpare(sharded, candidate, !hasTimedOut));
   if (batch === undefined) {
-    if (!isBehind) Object.assign(restarts, { phase: "spares", turn: [] });
+    if (!isBehind) Object.assign(restarts, { phase: "spares", batch: [] });
     if (hasTimedOut) abandon(sharded, restarts);
-    return after(now, state.config.cluster.heartbeatInterval);
+    return addTime(now, state.config.cluster.heartbeatInterval);
   }
   Object.assign(restarts, {
     phase: "handsOver",
-    turn: batch,
-    open: open.filter((id) => !batch.includes(id)),
+    batch,
+    pendingMachines: pendingMachines.filter((id) => !batch.includes(id)),
     targets: [],
   });
-  return handOver(sharded, restarts) ? after(now, DELAY_AFTER_HANDOVER) : now;
+  return handOver(sharded, restarts) ? addTime(now, DELAY_AFTER_HANDOVER) : now;
 }
 
 /** Goes to the next phase if this one is over, and returns the time of the next step. */
 function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
-  const { plan, phase, turn } = restarts;
+  const { plan, phase, batch } = restarts;
   const { now } = sharded.state;
   if (phase === "catchesUp" || phase === "spares") return beginBatch(sharded, restarts);
   const { cluster } = sharded.state.config;
   const isGuarded = plan.caughtUp && (cluster.rollingRestart === "safe" || hasController(cluster));
-  if (phase === "handsOver" && isGuarded && !canSpare(sharded, turn, false)) {
+  if (phase === "handsOver" && isGuarded && !canSpare(sharded, batch, false)) {
     // Another machine failed during the handover, or a required transfer failed.
-    const pendingMachines = restarts.isCancelled ? [] : [...turn, ...restarts.open];
-    Object.assign(restarts, { phase: "spares", turn: [], open: pendingMachines });
+    const pendingMachines = restarts.isCancelled ? [] : [...batch, ...restarts.pendingMachines];
+    Object.assign(restarts, { phase: "spares", batch: [], pendingMachines });
     // Repeated transfers count as waiting, so that the restart can time out.
-    if (hasController(cluster)) return after(now, TRANSFER_RETRY_DELAY);
+    if (hasController(cluster)) return addTime(now, TRANSFER_RETRY_DELAY);
     restarts.waitsFrom = now;
     return now;
   }
   restarts.waitsFrom = now;
   restarts.phase = phase === "handsOver" ? "stops" : phase === "stops" ? "down" : "catchesUp";
-  if (phase === "stops") return after(now, plan.lasts);
-  restarts.waiting = turn.map((replicaId) =>
+  if (phase === "stops") return addTime(now, plan.lasts);
+  restarts.pendingCommands = batch.map((replicaId) =>
     phase === "down" ? { kind: "restart", replicaId } : createKillCommand(replicaId),
   );
   return now;
@@ -224,9 +233,9 @@ function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
 
 /** Takes the step that is due, and returns the command for a machine that the sharded cluster gives now, if any. */
 export function advanceRollingRestart(sharded: ShardedWorld, restarts: RollingRestartState): Command | undefined {
-  const [command, ...laterCommands] = restarts.waiting;
+  const [command, ...laterCommands] = restarts.pendingCommands;
   if (command === undefined) restarts.nextAt = advance(sharded, restarts);
-  else restarts.waiting = laterCommands;
+  else restarts.pendingCommands = laterCommands;
   if (command?.kind === "crash" && machineOf(sharded.state, command.replicaId)?.isUp === true) {
     restarts.stopped = [...restarts.stopped, command.replicaId];
   }

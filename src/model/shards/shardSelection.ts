@@ -1,7 +1,7 @@
 /** Decides which shards receive a read, a search or a write. */
 import type { ClientRequest } from "../client/state.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import { bestOfTruth, listAcknowledgedItems } from "../observers/groundTruth.ts";
+import { findTrueNeighbours, listAcknowledgedItems } from "../observers/groundTruth.ts";
 import { RunMonitor } from "../observers/monitor.ts";
 import type { WriteDraft } from "../protocol/commands.ts";
 import type { Embedding } from "../protocol/item.ts";
@@ -12,28 +12,28 @@ import type { ShardSurvey } from "./scatterGather.ts";
 
 /** The parts of a sharded cluster that determine which shards are asked. */
 export interface ShardSelectionState {
-  readonly state: { readonly config: ShardedConfig; readonly settled: Map<string, number> };
-  readonly homes: ShardingScheme;
+  readonly state: { readonly config: ShardedConfig; readonly pinnedShards: Map<string, number> };
+  readonly scheme: ShardingScheme;
 }
 
 /** The shards that a search asks, by their numbers: those nearest to `query`, or all. */
-export function searchedShards({ state, homes }: ShardSelectionState, query: Float32Array): readonly number[] {
+export function searchedShards({ state, scheme }: ShardSelectionState, query: Float32Array): readonly number[] {
   const { nprobe } = state.config.shards;
-  if (homes.regions === undefined || nprobe === undefined) {
-    return Array.from({ length: homes.count }, (_, shard) => shard);
+  if (scheme.regions === undefined || nprobe === undefined) {
+    return Array.from({ length: scheme.count }, (_, shard) => shard);
   }
-  return shardsByDistance(homes.regions.centres, query)
+  return shardsByDistance(scheme.regions.centres, query)
     .slice(0, nprobe)
     .sort((a, b) => a - b);
 }
 
 /** The shard that gets a write of the item `id`. `values` is the written vector; undefined for a delete. */
 export function shardOfWrite(
-  { state: { settled }, homes }: ShardSelectionState,
+  { state: { pinnedShards }, scheme }: ShardSelectionState,
   id: string,
   values?: Float32Array,
 ): number {
-  return (values && shardByFirstVector(homes, id, values, settled)) ?? shardOfItem(homes, id, settled);
+  return (values && shardByFirstVector(scheme, id, values, pinnedShards)) ?? shardOfItem(scheme, id, pinnedShards);
 }
 
 /** Records the shard of a new item for the rest of the run. Its first vector determines it. */
@@ -41,8 +41,8 @@ export function pinItemToShard(
   store: ShardSelectionState,
   draft: Pick<WriteDraft, "id"> & { readonly values?: Float32Array },
 ): void {
-  const homeShard = draft.values && shardByFirstVector(store.homes, draft.id, draft.values, store.state.settled);
-  if (homeShard !== undefined) store.state.settled.set(draft.id, homeShard);
+  const homeShard = draft.values && shardByFirstVector(store.scheme, draft.id, draft.values, store.state.pinnedShards);
+  if (homeShard !== undefined) store.state.pinnedShards.set(draft.id, homeShard);
 }
 
 /** The numbers of the shards that a client's request goes to: one for a read or write of an item, more for a search. */
@@ -61,7 +61,7 @@ export function shardsForRequest(store: ShardSelectionState, request: ClientRequ
  * fewer shards. Undefined if items are divided by hash, or if no monitor follows the acknowledged writes.
  */
 export function surveyShards(
-  { clusters, homes: { regions } }: { readonly clusters: readonly ClusterState[]; readonly homes: ShardingScheme },
+  { clusters, scheme: { regions } }: { readonly clusters: readonly ClusterState[]; readonly scheme: ShardingScheme },
   queriedShards: readonly number[],
   query: Embedding,
   k: number,
@@ -70,9 +70,9 @@ export function surveyShards(
   const truths = clusters.flatMap(({ monitor }) => (monitor instanceof RunMonitor ? [monitor.truth] : []));
   if (truths.length < clusters.length) return undefined;
   const unqueriedShards = truths.flatMap((truth, shard) =>
-    queriedShards.includes(shard) ? [] : [{ shard, best: bestOfTruth(truth, query, k) }],
+    queriedShards.includes(shard) ? [] : [{ shard, trueNearest: findTrueNeighbours(truth, query, k) }],
   );
   // Count acknowledged items, because a replica's reported count depends on when its host refreshes the status.
   const items = truths.map((truth) => [...listAcknowledgedItems(truth)].length);
-  return { order: shardsByDistance(regions.centres, query.values), items, unasked: unqueriedShards };
+  return { shardOrder: shardsByDistance(regions.centres, query.values), items, unqueried: unqueriedShards };
 }

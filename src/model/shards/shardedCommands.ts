@@ -100,15 +100,15 @@ export function applyShardedCommand(world: CommandWorld, next: NextCommand): rea
   const lifecycleRequests = shardCommands.flatMap((shardCommand, index): readonly ShardLifecycle[] => {
     if (shardCommand === undefined) return [];
     const cluster = clusterOfShard(world, index);
-    const previousCount = cluster.madeBy[OPERATOR] ?? 0;
+    const previousCount = cluster.inputCountBySource[OPERATOR] ?? 0;
     const lifecycles = applyCommand(cluster, {
       command: shardCommand,
       ...(script && { script }),
       starts,
       ends: endsPartition || shard !== undefined ? ends : undefined,
     });
-    if ((cluster.madeBy[OPERATOR] ?? 0) > previousCount) queriedShards.push(index);
-    return [{ shard: index, orders: lifecycles }];
+    if ((cluster.inputCountBySource[OPERATOR] ?? 0) > previousCount) queriedShards.push(index);
+    return [{ shard: index, requests: lifecycles }];
   });
   if (queriedShards.length > 0) recordCommandedRequest(world, resolved, queriedShards, omittedShards);
   checkWaitingSoon(state);

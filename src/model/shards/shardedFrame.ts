@@ -3,9 +3,9 @@
  * shown.
  */
 
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { type Address, CONTROLLER, isReplica, type ReplicaId, replicaId } from "../../base/ids.ts";
-import { between, later, type Micros, NEVER, seconds } from "../../base/units.ts";
+import { type Micros, maxTime, NEVER, seconds, timeBetween } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -13,7 +13,7 @@ import { liveLeader } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
 import { buildCounts, listVisibleMessages, randomFaultsFrame } from "../observers/buildFrame.ts";
 import { buildControllerPart } from "../observers/controller/controllerFrame.ts";
-import { behindBy } from "../observers/leaderless/leaderlessDivergence.ts";
+import { measureDivergence } from "../observers/leaderless/leaderlessDivergence.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { buildRequestsFrame } from "../observers/requests/requestFigures.ts";
 import { computeLosses } from "../observers/writes/lostWrites.ts";
@@ -67,8 +67,10 @@ function listMarkedCommands(
 export function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
   const lastHosts = machinesOfShard(table, shard).map((machine, slot) => {
     const id = replicaId(slot + 1);
-    const last = healing.rebuilt.findLast((event) => event.shard === shard && (event.lost === id || event.copy === id));
-    return machine ?? (last?.lost === id ? last.from : last?.to);
+    const last = healing.rebuilt.findLast(
+      (event) => event.shard === shard && (event.lostReplica === id || event.replica === id),
+    );
+    return machine ?? (last?.lostReplica === id ? last.from : last?.to);
   });
   return lastHosts.map((host, slot) => {
     if (host === undefined) return "a former replica";
@@ -79,16 +81,16 @@ export function listReplicaNames({ table, healing }: ShardedCluster["state"], sh
 }
 
 function findUnrepaired(cluster: ClusterState): Pick<ShardFrame, "unrepaired"> {
-  const { peers } = monitorOf(cluster);
+  const { divergence } = monitorOf(cluster);
   const { antiEntropy, repairDelay, hintInterval } = cluster.config.cluster.leaderless ?? {};
   const delaysRepair = antiEntropy && repairDelay;
-  if (peers === undefined || !(delaysRepair || hintInterval)) return {};
+  if (divergence === undefined || !(delaysRepair || hintInterval)) return {};
   const running = cluster.members.filter(({ alive }) => alive);
   const laggingIds = running
-    .filter((member) => behindBy(peers, member, cluster.now).lag >= HINT_AFTER)
+    .filter((member) => measureDivergence(divergence, member, cluster.now).lag >= HINT_AFTER)
     .map(({ id }) => id);
   const hasHints = (id: ReplicaId): boolean =>
-    running.some(({ disk }) => disk.peerDisk?.hints.some(({ to }) => to === id));
+    running.some(({ disk }) => disk.leaderlessDisk?.hints.some(({ to }) => to === id));
   return { unrepaired: delaysRepair ? laggingIds : laggingIds.filter(hasHints) };
 }
 
@@ -97,22 +99,22 @@ function shardFrame(
   { clusters, state }: ShardedCluster,
   shard: number,
 ): { readonly frame: ShardFrame; readonly verdicts: readonly Verdict[] } {
-  const cluster = present(clusters[shard], "a shard");
+  const cluster = assertDefined(clusters[shard], "a shard");
   const machines = machinesOfShard(state.table, shard);
   const monitor = monitorOf(cluster);
   const losses = computeLosses(cluster, monitor);
   const names = listReplicaNames(state, shard);
-  const moves = state.arrived.filter((move) => move.shard === shard);
+  const moves = state.completedMoves.filter((move) => move.shard === shard);
   const rename = (text: string, at: Micros = NEVER): string =>
     text && renameReplicas(text, (id) => nameReplicaAt({ names, moves }, id, at));
-  const verdicts = monitor.judged(cluster, losses).map((verdict) => ({
+  const verdicts = monitor.listVerdicts(cluster, losses).map((verdict) => ({
     ...verdict,
     shard,
     message: rename(verdict.message, verdict.at),
     withdrawnBy: rename(verdict.withdrawnBy),
   }));
   const frame = {
-    copies: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
+    replicas: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
       machine: machines[slot],
       membership: membershipOf(cluster, id),
       alive,
@@ -126,16 +128,16 @@ function shardFrame(
       wasSuccessorInSync: cluster.controller.wasSuccessorInSync,
     }),
     ...findUnrepaired(cluster),
-    strength: measureQuorumHealth(cluster),
+    quorumHealth: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),
     ...buildCounts(cluster, losses),
-    savedLately: present(state.savedAt[shard], "the saves of a shard").filter(
-      (at) => between(at, state.now) <= seconds(1),
+    recentWriteCount: assertDefined(state.savedAt[shard], "the saves of a shard").filter(
+      (at) => timeBetween(at, state.now) <= seconds(1),
     ).length,
     doomedWrites: losses.doomed.size,
     pendingLosses: losses.pending.length,
-    broken: verdicts.filter(({ count }) => count > 0),
+    violatedVerdicts: verdicts.filter(({ count }) => count > 0),
   };
   return { frame, verdicts };
 }
@@ -148,7 +150,7 @@ function postponeUntilFailover(
   const failover = controller?.countdowns.find(
     ({ kind, replicaId }) => kind === "silence" && replicaId === controller.assignment.leader,
   );
-  return failover === undefined ? missing : { ...missing, givenUpAt: later(missing.givenUpAt, failover.endsAt) };
+  return failover === undefined ? missing : { ...missing, givenUpAt: maxTime(missing.givenUpAt, failover.endsAt) };
 }
 
 function verdictsOfAll(ofShards: readonly (readonly Verdict[])[]): readonly Verdict[] {
@@ -160,7 +162,7 @@ function verdictsOfAll(ofShards: readonly (readonly Verdict[])[]): readonly Verd
 function listDisconnectedLinks({ clusters, state }: ShardedCluster): readonly DisconnectedLink[] {
   const { network, machines, config, controllerView } = state;
   const effectiveNetwork = withControllerLinks(state);
-  if (network.groups.length === 0 && network.linkCuts.length === 0) return [];
+  if (network.groups.length === 0 && network.linkFaults.length === 0) return [];
   const clients = (clusters[0]?.clients ?? []).map(({ id }) => id);
   const addresses: readonly Address[] = [
     ...machines.map(({ id }) => id),
@@ -199,25 +201,25 @@ export function buildShardedFrame(
   selectedShard: number,
   playbackRate: number,
   inputs: readonly TimedCommand[] = [],
-): Pick<Frame, "virtualNow" | "runHash" | "config" | "verdicts" | "gameDay" | "shardFlights" | "sharded"> {
-  const { config, now, machines, lastMachine, arrived, answers, served, table, restarts } = sharded.state;
+): Pick<Frame, "virtualNow" | "runHash" | "config" | "verdicts" | "randomFaults" | "shardFlights" | "sharded"> {
+  const { config, now, machines, lastMachine, completedMoves, answers, searchCounts, table, restarts } = sharded.state;
   const shards = table.map((_, shard) => shardFrame(sharded, shard));
   return {
     virtualNow: now,
     runHash: sharded.hash(),
     // The frame shows the seed and the cluster of the run; each shard has its own, derived from them.
     config: {
-      ...present(sharded.clusters[selectedShard], "the shard that is shown").config,
+      ...assertDefined(sharded.clusters[selectedShard], "the shard that is shown").config,
       seed: config.seed,
       cluster: config.cluster,
     },
-    verdicts: present(shards[selectedShard], "the shard that is shown").verdicts,
-    gameDay: randomFaultsFrame(sharded.state.randomFaults),
+    verdicts: assertDefined(shards[selectedShard], "the shard that is shown").verdicts,
+    randomFaults: randomFaultsFrame(sharded.state.randomFaults),
     shardFlights: sharded.clusters.map((cluster) => listShardMessages(cluster, playbackRate)),
     sharded: {
       config: config.shards,
       runConfig: { ...config, shards: withoutAddedMachines(config.shards) },
-      shown: selectedShard,
+      selectedShard,
       machines: machines.map((machine) => {
         const { id, processor, isUp, isLeaving, conditions } = machine;
         const utilization = getRecentUtilization(loadTotalsAt(processor, now, isUp));
@@ -225,8 +227,8 @@ export function buildShardedFrame(
         const queueLength = queueLengthAt(processor, now);
         return {
           id,
-          busy: utilization,
-          waiting: queueLength,
+          utilization,
+          queueLength,
           isUp,
           isLeaving,
           isPaused: isPaused(machine, now),
@@ -235,24 +237,26 @@ export function buildShardedFrame(
       }),
       lastMachine,
       moves: listPendingMoves(sharded.state),
-      arrived: arrived.slice(),
+      completedMoves: completedMoves.slice(),
       missing: findMissingReplicas(sharded).map((replica) =>
-        postponeUntilFailover(replica, present(shards[replica.shard], "a shard").frame),
+        postponeUntilFailover(replica, assertDefined(shards[replica.shard], "a shard").frame),
       ),
       rebuilds: sharded.state.healing.rebuilds,
       rebuilt: sharded.state.healing.rebuilt.slice(),
-      ...(restarts && { restarts: { open: restarts.open, turn: restarts.turn, phase: restarts.phase } }),
+      ...(restarts && {
+        restarts: { pendingMachines: restarts.pendingMachines, batch: restarts.batch, phase: restarts.phase },
+      }),
       ...summarizeLastRestart(sharded),
       shards: shards.map(({ frame }) => frame),
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
-      cuts: listDisconnectedLinks(sharded),
+      disconnectedLinks: listDisconnectedLinks(sharded),
       groups: listMachineGroups(sharded.state),
       commands: listMarkedCommands(sharded, inputs),
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
       ...(sharded.state.absences && { omittedFor: listOmittingClients(sharded.state) }),
-      lastLacking: sharded.state.lastLacking,
-      lastCommanded: sharded.state.lastCommanded,
-      served,
+      lastIncompleteSearch: sharded.state.lastIncompleteSearch,
+      lastUserSearch: sharded.state.lastUserSearch,
+      searchCounts,
       requests: buildRequestsFrame(
         collectRequestStreams(sharded),
         sharded.clusters.map((cluster) => monitorOf(cluster).requests),

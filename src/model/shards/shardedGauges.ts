@@ -1,5 +1,5 @@
 /** Measures a sharded cluster for the questions in a lesson. */
-import { between, toMillis } from "../../base/units.ts";
+import { timeBetween, toMillis } from "../../base/units.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { combineObservers } from "../observers/combineObservers.ts";
 import type { Gauge, GaugeSpan, ObservingGauge } from "../observers/lessons/gauge.ts";
@@ -12,7 +12,7 @@ import type { ShardedCluster } from "./shardedCluster.ts";
 /** A measurement of a whole sharded cluster, for a question of a lesson. */
 interface ShardedGauge extends Gauge {
   /** Called with every merged answer. */
-  readonly answered?: (answer: MergedAnswer) => void;
+  readonly onAnswer?: (answer: MergedAnswer) => void;
   /** For each shard, the measurement from which this one is computed; undefined if there are none. */
   readonly parts?: readonly ObservingGauge[];
 }
@@ -24,7 +24,7 @@ function createSearchGauge(
 ): ShardedGauge {
   const answers: MergedAnswer[] = [];
   return {
-    answered: (answer) => {
+    onAnswer: (answer) => {
       if (answer.askedAt >= from && answer.askedAt < to) answers.push(answer);
     },
     read: () => value(answers),
@@ -38,7 +38,7 @@ function meanRecall(answers: readonly MergedAnswer[]): number | null {
 
 function slowest(answers: readonly MergedAnswer[]): number | null {
   if (answers.length === 0) return null;
-  return Math.round(Math.max(...answers.map(({ askedAt, endedAt }) => toMillis(between(askedAt, endedAt)))));
+  return Math.round(Math.max(...answers.map(({ askedAt, endedAt }) => toMillis(timeBetween(askedAt, endedAt)))));
 }
 
 /** Counts the replicas that have moved since the gauge was first read. */
@@ -99,7 +99,7 @@ export function shardedGauges(sharded: ShardedCluster, requests: readonly GaugeR
     cluster.observer = combineObservers(parts.map(({ observer }) => observer));
   }
   sharded.onAnswer = (answer) => {
-    for (const gauge of gauges) gauge.answered?.(answer);
+    for (const gauge of gauges) gauge.onAnswer?.(answer);
   };
   return gauges.map((gauge) => ({
     ...gauge,

@@ -29,7 +29,7 @@ import type {
   RestartPhase,
   RestartSpan,
   ShardedSearchCounts,
-  WriteHarm,
+  WriteLossCounts,
 } from "../protocol/shards/shards.ts";
 import { networkForShard } from "./commandTranslation.ts";
 import { MIN_ITEMS_PER_SHARD } from "./evenLoad.ts";
@@ -43,21 +43,21 @@ import { createRouter, type RouterState } from "./scatterGather.ts";
 /** A replica's move to another machine. */
 export interface Move {
   readonly shard: number;
-  readonly copy: ReplicaId;
+  readonly replica: ReplicaId;
   readonly from: MachineId;
   readonly to: MachineId;
   phase: Exclude<MovePhase, "waits">;
   /** Bytes left to send, and total bytes. Both include data written during the move. */
-  left: number;
+  bytesLeft: number;
   total: number;
   /** True once the whole disk was sent. The bytes that remain were written meanwhile. */
   isCopied: boolean;
   /** Number of bytes that arrive at time `nextAt`; undefined if none are on their way. */
-  underWay: number | undefined;
+  bytesInFlight: number | undefined;
   /** Number of chunks that may be under way at once, where copying is pipelined. */
   window: number;
-  readonly there: Link;
-  readonly back: Link;
+  readonly outboundLink: Link;
+  readonly returnLink: Link;
   /** Time at which the move continues. */
   nextAt: Micros;
   /** True if the move waits for something else in the sharded cluster. */
@@ -65,7 +65,7 @@ export interface Move {
   /** Time of the last progress or command, from which the time that the move has waited is counted. */
   waitsFrom: Micros;
   /** The replicas already tried as the new leader. The list resets once all have been tried. */
-  asked: readonly ReplicaId[];
+  triedLeaders: readonly ReplicaId[];
   /** The shard's commit index when the replica became ready to stop. */
   committed: LogIndex | undefined;
 }
@@ -76,16 +76,16 @@ export interface LeaderContacts {
   readonly heardAt: Micros[];
   /** The leader's term at the last poll, and since when a majority or the controller has been replying to that leader. */
   term: Term | undefined;
-  inOfficeSince: Micros | undefined;
+  leaderSince: Micros | undefined;
   /** The voters that a leader in office has failed to hear. */
-  silent: readonly ReplicaId[];
+  silentVoters: readonly ReplicaId[];
 }
 
 /** The state of failure detection and replica replacement. */
 interface HealingState {
   /** When the shards are next polled; {@link NEVER} without healing. */
   nextAt: Micros;
-  readonly hearings: readonly LeaderContacts[];
+  readonly leaderContacts: readonly LeaderContacts[];
   /** The replacements in progress, at most one for each shard. */
   rebuilds: readonly Rebuild[];
   /** The replacements that have become voters, oldest first. */
@@ -101,10 +101,10 @@ export interface RollingRestartState {
   readonly plan: RestartPlan;
   readonly startedAt: Micros;
   /** The counts at `startedAt`. Only frames read them. */
-  readonly harmBefore: WriteHarm;
-  /** The machines that have yet to restart. `turn` is the current batch. */
-  open: readonly MachineId[];
-  turn: readonly MachineId[];
+  readonly initialLosses: WriteLossCounts;
+  /** The machines that have yet to restart. `batch` is the current batch. */
+  pendingMachines: readonly MachineId[];
+  batch: readonly MachineId[];
   /** The machines that the rolling restart has stopped itself, and that have not crashed since. */
   stopped: readonly MachineId[];
   isCancelled?: true;
@@ -112,7 +112,7 @@ export interface RollingRestartState {
   /** When the restart began or last made progress. Its timeout counts from this time. */
   waitsFrom: Micros;
   /** The commands of this phase that are still to be given. */
-  waiting: readonly Command[];
+  pendingCommands: readonly Command[];
   /** For each shard, the log index that its restarted replicas must reach. */
   targets: { target: LogIndex | undefined }[];
   nextAt: Micros;
@@ -128,7 +128,7 @@ interface RandomFaultsState {
   /** When the next target is drawn. */
   nextAt: Micros;
   /** The number of targets that the plan has hit. A zone counts once. */
-  struck: number;
+  faultCount: number;
   /** The id of the last random fault. These ids are negative, so they differ from a script's fault ids. */
   lastFault: number;
   /** Faults and their ends, earliest first. The ends still happen after the plan has stopped. */
@@ -144,21 +144,21 @@ export interface ShardedState extends OmissionState {
   /** The current machine of each replica. */
   table: PlacementTable;
   /** The target machine of each replica. It differs from `table` during rebalancing. */
-  wanted: PlacementTable;
+  targetTable: PlacementTable;
   /** The moves in progress, at most one for each shard, in the order of the shards. */
   moves: readonly Move[];
   movesBegun: number;
   /** The moves that have ended, in the order of time. */
-  readonly arrived: MoveEvent[];
+  readonly completedMoves: MoveEvent[];
   readonly healing: HealingState;
   readonly randomFaults: RandomFaultsState;
   /** The controller's members, and how they were at the last review; undefined if the controller is separate. */
   readonly controllerGroup: ControllerGroup | undefined;
   controllerView: ControllerGroupView | undefined;
   restarts: RollingRestartState | undefined;
-  lastRestart: (RestartSpan & Pick<RollingRestartState, "harmBefore">) | undefined;
+  lastRestart: (RestartSpan & Pick<RollingRestartState, "initialLosses">) | undefined;
   /** The shards of the copies that `evenLoad` adds and, if items are divided by nearness, of new items, by id. */
-  readonly settled: Map<string, number>;
+  readonly pinnedShards: Map<string, number>;
   readonly workload: Workload;
   /** The hash of cluster-level events: requests, merged answers and moves. */
   readonly hash: HashState;
@@ -167,16 +167,16 @@ export interface ShardedState extends OmissionState {
   readonly skippedCommands: Set<number>;
   readonly router: RouterState;
   readonly routing: RoutingState;
-  readonly aims: { readonly rng: RngState; readonly found: Map<number, MachineId> };
+  readonly selectors: { readonly rng: RngState; readonly targetByLabel: Map<number, MachineId> };
   /** Searches that have ended, the newest last. */
   readonly answers: MergedAnswer[];
   /** The last search that lacked a shard. */
-  lastLacking: MergedAnswer | undefined;
+  lastIncompleteSearch: MergedAnswer | undefined;
   /** The newest ended search that a command sent. */
-  lastCommanded?: MergedAnswer;
+  lastUserSearch?: MergedAnswer;
   /** The true nearest items when a command last sent a search, and that search's number. Only the page reads them. */
-  commandedTruth?: { readonly number: number; readonly best: readonly JudgedNeighbour[] };
-  served: ShardedSearchCounts;
+  commandedTruth?: { readonly number: number; readonly trueNearest: readonly JudgedNeighbour[] };
+  searchCounts: ShardedSearchCounts;
   /** The account of whole searches. Each shard's monitor sees only its own part of a search. */
   readonly mergedRequests: RequestAccount;
   /** For each shard, when its writes were acknowledged, covering at least the last second. */
@@ -187,7 +187,7 @@ export interface ShardedState extends OmissionState {
 export interface ShardedWorld {
   readonly state: ShardedState;
   readonly clusters: readonly ClusterState[];
-  readonly homes: ShardingScheme;
+  readonly scheme: ShardingScheme;
   /** Called with every event of a move. */
   readonly onMove?: ((event: MoveEvent) => void) | undefined;
   /** Called for each progress event of a replica's replacement. */
@@ -199,14 +199,14 @@ export interface ShardedWorld {
 /** Instructions for the host to start and stop replicas of one shard. */
 export interface ShardLifecycle {
   readonly shard: number;
-  readonly orders: readonly LifecycleRequest[];
+  readonly requests: readonly LifecycleRequest[];
 }
 
 /** With `evenLoad`, each shard's items are a pool of their own, and the workload writes to the pools in turn. */
 function createSharedWorkload(
   config: ShardedConfig,
   dataset: DatasetContent,
-): Pick<ShardedState, "workload" | "settled"> {
+): Pick<ShardedState, "workload" | "pinnedShards"> {
   const { seed, shards, workload } = config;
   const parts = shards.evenLoad ? splitDataset(dataset, createShardingScheme(config, dataset)) : [dataset];
   const pools = parts.map((part) => ({
@@ -216,39 +216,39 @@ function createSharedWorkload(
   const pins = parts.flatMap(({ items }, shard) =>
     items.slice(0, MIN_ITEMS_PER_SHARD).map(({ id }) => [id, shard] as const),
   );
-  return { workload: createWorkload(seed, workload, pools), settled: new Map(parts.length > 1 ? pins : []) };
+  return { workload: createWorkload(seed, workload, pools), pinnedShards: new Map(parts.length > 1 ? pins : []) };
 }
 
 /** The state of a sharded cluster before its first event. All shards together have the workload of one cluster. */
 export function createShardedState(config: ShardedConfig, dataset: DatasetContent): ShardedState {
   const { seed, shards, cluster, workload } = config;
-  const table = computePlacement({ ...shards, seed, copies: cluster.replicaCount });
+  const table = computePlacement({ ...shards, seed, replicaCount: cluster.replicaCount });
   return {
     config,
     now: ZERO,
     machines: replicaIds(shards.machines).map((id) => createMachine(id, ZERO)),
     lastMachine: shards.machines,
     network: networkWithoutLinks(),
-    lasting: [],
+    activeFaults: [],
     table,
-    wanted: table,
+    targetTable: table,
     moves: [],
     movesBegun: 0,
-    arrived: [],
+    completedMoves: [],
     healing: {
       nextAt: healingTime(config) === undefined ? NEVER : ZERO,
-      hearings: table.map((hosts) => ({
+      leaderContacts: table.map((hosts) => ({
         heardAt: hosts.map(() => ZERO),
         term: undefined,
-        inOfficeSince: undefined,
-        silent: [],
+        leaderSince: undefined,
+        silentVoters: [],
       })),
       rebuilds: [],
       rebuilt: [],
       damage: "",
       joinedAt: new Map(),
     },
-    randomFaults: { plan: undefined, nextAt: NEVER, struck: 0, lastFault: 0, pending: [], recent: [] },
+    randomFaults: { plan: undefined, nextAt: NEVER, faultCount: 0, lastFault: 0, pending: [], recent: [] },
     controllerGroup: createControllerGroup(config),
     controllerView: undefined,
     restarts: undefined,
@@ -259,10 +259,10 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     skippedCommands: new Set(),
     router: createRouter(),
     routing: createRouting(seed),
-    aims: { rng: rngStream(seed, Stream.faults), found: new Map() },
+    selectors: { rng: rngStream(seed, Stream.faults), targetByLabel: new Map() },
     answers: [],
-    lastLacking: undefined,
-    served: { right: 0, wrong: 0, inexact: 0, partial: 0, none: 0 },
+    lastIncompleteSearch: undefined,
+    searchCounts: { right: 0, wrong: 0, inexact: 0, partial: 0, none: 0 },
     mergedRequests: createRequestAccount(workload),
     savedAt: table.map(() => []),
   };
@@ -273,12 +273,13 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
  * several shards, r1 of each leads from the beginning unless a leader is set, so the leaders are on different machines.
  */
 export function configOfShard(
-  { config: { shards: _, ...config }, table, settled, workload: { catalogue } }: ShardedState,
+  { config: { shards: _, ...config }, table, pinnedShards, workload: { catalogue } }: ShardedState,
   scheme: ShardingScheme,
   shard: number,
 ): RunConfig {
   const { seed, cluster } = config;
-  const itemShare = catalogue.filter(({ id }) => shardOfItem(scheme, id, settled) === shard).length / catalogue.length;
+  const itemShare =
+    catalogue.filter(({ id }) => shardOfItem(scheme, id, pinnedShards) === shard).length / catalogue.length;
   const scanTime = cluster.scanTime === undefined ? {} : { scanTime: micros(cluster.scanTime * itemShare) };
   const [ownSeed = seed] = shard === 0 ? [] : [nextUint32(rngStream(seed, Stream.shard, shard))];
   const first = table.length > 1 ? replicaId(1) : undefined;

@@ -26,7 +26,7 @@ export function resolveZoneCommand(
 ): NextCommand["command"] | undefined {
   if (ifInZone === undefined) return command;
   if (ends !== undefined) {
-    return hasDisconnection(state.network, ends) || state.lasting.some(({ number }) => number === ends)
+    return hasDisconnection(state.network, ends) || state.activeFaults.some(({ number }) => number === ends)
       ? command
       : undefined;
   }

@@ -10,7 +10,7 @@ import {
 } from "../protocol/search/indexReports.ts";
 import { searchBreadth } from "../protocol/search/searchTime.ts";
 import type { GraphAnswer, HnswGraph, Visit } from "./hnsw.ts";
-import { advanceGraph } from "./hnswCache.ts";
+import { extendGraph } from "./hnswCache.ts";
 import type { Journal } from "./hnswInsertionLog.ts";
 import { isBetter, type ScoredItem } from "./topK.ts";
 
@@ -20,20 +20,20 @@ export interface IndexedItems {
   readonly index: SearchIndexConfig;
   readonly items: ReadonlyMap<string, Item>;
   /** The number under which this thread keeps the graph of the index, see {@link graphOwner}. */
-  readonly owner: number;
+  readonly graphOwner: number;
 }
 
 /** The complete graph; undefined if a search would keep every item as a candidate: exact search then costs no more. */
-function buildGraphUnlessExact({ journal, index, items, owner }: IndexedItems, k: number): HnswGraph | undefined {
+function buildGraphUnlessExact({ journal, index, items, graphOwner }: IndexedItems, k: number): HnswGraph | undefined {
   return searchBreadth(index, k) >= items.size
     ? undefined
-    : advanceGraph(journal, index, Number.POSITIVE_INFINITY, owner);
+    : extendGraph(journal, index, Number.POSITIVE_INFINITY, graphOwner);
 }
 
 /** The size of a replica's index: its nodes with present and with outdated items, and the nodes of each layer. */
-export function indexCounts({ journal, index, items, owner }: IndexedItems): IndexSize {
-  const layers = advanceGraph(journal, index, Number.POSITIVE_INFINITY, owner)?.layerSizes() ?? [];
-  return { living: items.size, dead: journal.insertions.length - items.size, layers };
+export function indexCounts({ journal, index, items, graphOwner }: IndexedItems): IndexSize {
+  const layers = extendGraph(journal, index, Number.POSITIVE_INFINITY, graphOwner)?.layerSizes() ?? [];
+  return { liveNodes: items.size, deadNodes: journal.insertions.length - items.size, layers };
 }
 
 function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (item: Item) => boolean): PathStep[] {
@@ -83,10 +83,10 @@ export function stepsOfSearch(
   const ef = searchBreadth(index, k);
   const isLiving = ({ id }: Item) => items.has(id);
   const visits: Visit[] = [];
-  const { nodes, looked } = graph.search(query, ef, isLiving, visits);
+  const { nodes, scoredCount } = graph.search(query, ef, isLiving, visits);
   const steps = describeVisits(graph, visits, isLiving);
   const resultIds = topKItems(graph, nodes, k).map(({ item }) => item.id);
-  return { ef, layers: graph.layerSizes(), graph: listBaseLayerLinks(graph), steps, looked, found: resultIds };
+  return { ef, layers: graph.layerSizes(), graph: listBaseLayerLinks(graph), steps, scoredCount, foundIds: resultIds };
 }
 
 /** The items of the best `k` nodes, by score, then by id. */

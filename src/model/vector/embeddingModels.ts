@@ -15,7 +15,7 @@ export function modelOf({ model }: Pick<Embedding, "model">): EmbeddingModel {
 
 /** The new position and sign of each number of a vector. Applying it twice gives the original vector. */
 interface Exchange {
-  readonly places: Int32Array;
+  readonly partnerIndexes: Int32Array;
   readonly signs: Int8Array;
 }
 
@@ -38,7 +38,7 @@ function exchangeOf(dimension: number): Exchange {
     signs[first] = sign;
     signs[second] = sign;
   }
-  const exchange = { places: partnerIndexes, signs };
+  const exchange = { partnerIndexes, signs };
   exchanges.set(dimension, exchange);
   return exchange;
 }
@@ -72,8 +72,8 @@ export function embedWithModel(embedding: Embedding, model: EmbeddingModel): Emb
   const cached = pairs.get(embedding) ?? convertedEmbeddings.get(embedding);
   if (cached !== undefined) return cached;
   const { values } = embedding;
-  const { places, signs } = exchangeOf(values.length);
-  const convertedValues = values.map((_, index) => (signs[index] ?? 1) * (values[places[index] ?? index] ?? 0));
+  const { partnerIndexes, signs } = exchangeOf(values.length);
+  const convertedValues = values.map((_, index) => (signs[index] ?? 1) * (values[partnerIndexes[index] ?? index] ?? 0));
   const result: Embedding =
     model === 1 ? createEmbedding(convertedValues) : { ...createEmbedding(convertedValues), model };
   convertedEmbeddings.set(embedding, result);

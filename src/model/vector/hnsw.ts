@@ -4,7 +4,7 @@
  * of equal scores the older node comes first. The links do not depend on which items are still present: searches pass
  * through the node of a deleted item, but never return it.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import type { Embedding, Item } from "../protocol/item.ts";
 import type { Kernel } from "./dotProductKernel.ts";
 import { type Insertion, isSameInsertion, levelOf } from "./hnswInsertionLog.ts";
@@ -20,7 +20,7 @@ export interface HnswParams {
 
 /** The changes that one insertion made, so that it can be undone. */
 interface Step {
-  /** The links that the insertion changed, for {@link HnswLinks.takeBack}. */
+  /** The links that the insertion changed, for {@link HnswLinks.undo}. */
   readonly change: Int32Array;
   readonly entryBefore: number;
   /** The earlier node of the same item; -1 if the item had no node. */
@@ -49,7 +49,7 @@ export interface Visit extends ScoredNode {
 /** The nodes that a search found, best first, and the number of nodes whose score it computed. */
 export interface GraphAnswer {
   readonly nodes: readonly ScoredNode[];
-  readonly looked: number;
+  readonly scoredCount: number;
 }
 
 /** One graph. It can undo insertions and make them again, so that it can follow a run backwards and forwards. */
@@ -103,7 +103,7 @@ export class HnswGraph {
 
   /** The insertion that made `node`. */
   insertion(node: number): Insertion {
-    return present(this.#insertions[node], "an insertion of the graph");
+    return assertDefined(this.#insertions[node], "an insertion of the graph");
   }
 
   /** Number of nodes in each layer, the lowest first. */
@@ -117,7 +117,7 @@ export class HnswGraph {
 
   /** The nodes that `node` links to in `layer`. */
   neighbours(node: number, layer: number): readonly number[] {
-    return layer > this.#links.levelOf(node) ? [] : Array.from(this.#links.of(node, layer));
+    return layer > this.#links.levelOf(node) ? [] : Array.from(this.#links.linksOf(node, layer));
   }
 
   /** Number of insertions of `journal` that this graph lacks; undefined if it would have to undo more than it can. */
@@ -130,12 +130,12 @@ export class HnswGraph {
    * Adjusts the graph to `journal`: undoes the insertions that are not in it, and adds up to `limit` missing ones.
    * Returns true once the graph is complete. It must be called only if {@link missing} returns a number.
    */
-  follow(journal: readonly Insertion[], limit: number): boolean {
+  syncWith(journal: readonly Insertion[], limit: number): boolean {
     const prefixLength = this.#commonPrefixLength(journal);
     while (this.size > prefixLength) this.#undoInsertion();
     while (this.size < prefixLength) this.#redoInsertion();
     for (let added = 0; added < limit && this.size < journal.length; added += 1) {
-      this.#insert(present(journal[this.size], "an insertion to come"));
+      this.#insert(assertDefined(journal[this.size], "an insertion to come"));
     }
     return this.size === journal.length;
   }
@@ -163,8 +163,8 @@ export class HnswGraph {
 
   #undoInsertion(): void {
     const node = this.size - 1;
-    const { change, entryBefore, superseded } = present(this.#steps[node - this.#floor], "a step to take back");
-    this.#links.takeBack(change);
+    const { change, entryBefore, superseded } = assertDefined(this.#steps[node - this.#floor], "a step to take back");
+    this.#links.undo(change);
     this.#entry = entryBefore;
     const { id } = this.insertion(node).item;
     if (superseded === NO_NODE) this.#newest.delete(id);
@@ -173,7 +173,7 @@ export class HnswGraph {
 
   #redoInsertion(): void {
     const node = this.size;
-    this.#links.doAgain(present(this.#steps[node - this.#floor], "a step to do again").change);
+    this.#links.redo(assertDefined(this.#steps[node - this.#floor], "a step to do again").change);
     this.#newest.set(this.insertion(node).item.id, node);
     this.#raiseEntry(node);
   }
@@ -239,7 +239,7 @@ export class HnswGraph {
 
   /** Adds `node` to the links of `neighbour`. If these become too many, {@link #select} chooses among them. */
   #linkBack(neighbour: number, node: number, layer: number): void {
-    const previousLinks = this.#links.of(neighbour, layer);
+    const previousLinks = this.#links.linksOf(neighbour, layer);
     const links = new Int32Array(previousLinks.length + 1);
     links.set(previousLinks);
     links[previousLinks.length] = node;
@@ -327,7 +327,7 @@ export class HnswGraph {
       if (results.size >= ef && topScore < results.topScore) break;
       candidates.pop();
       this.#visits?.push({ layer, node: top, score: topScore, checked: [] });
-      const offset = links.at(top, layer);
+      const offset = links.offsetOf(top, layer);
       const { numbers } = links;
       const end = offset + (numbers[offset] ?? 0);
       for (let index = offset + 1; index <= end; index += 1) {
@@ -353,7 +353,7 @@ export class HnswGraph {
     for (let layer = links.levelOf(nearest); layer > lowest; ) {
       const from = nearest;
       this.#visits?.push({ layer, node: from, score: bestScore, checked: [] });
-      const offset = links.at(from, layer);
+      const offset = links.offsetOf(from, layer);
       const end = offset + (links.numbers[offset] ?? 0);
       for (let index = offset + 1; index <= end; index += 1) {
         const node = links.numbers[index] ?? 0;
@@ -377,7 +377,7 @@ export class HnswGraph {
    * since the graph also has nodes of deleted items. The path of the search is added to `visits`.
    */
   search(query: Embedding, ef: number, counts: (item: Item) => boolean, visits?: Visit[]): GraphAnswer {
-    if (this.#entry === NO_NODE) return { nodes: [], looked: 0 };
+    if (this.#entry === NO_NODE) return { nodes: [], scoredCount: 0 };
     this.#visits = visits;
     this.#scoredCount = 0;
     this.#rows.write(QUERY_NODE, query);
@@ -391,6 +391,6 @@ export class HnswGraph {
     for (; this.#results.size > 0; this.#results.pop()) {
       nodes.push({ node: this.#results.top, score: this.#results.topScore });
     }
-    return { nodes: nodes.reverse(), looked: this.#scoredCount };
+    return { nodes: nodes.reverse(), scoredCount: this.#scoredCount };
   }
 }

@@ -2,7 +2,7 @@
  * The HNSW graphs of this thread. They follow from journals of insertions, so they are no state and may be dropped at
  * any time. Journals with the same first insertion share one graph, which is quickly adjusted to any time of a run.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { MAX_REPLICAS, type ReplicaId } from "../../base/ids.ts";
 import type { Item } from "../protocol/item.ts";
 import { createKernel } from "./dotProductKernel.ts";
@@ -67,7 +67,7 @@ function markUsed(entry: CachedGraph): void {
 
 /** A new graph for `journal`, still without nodes. */
 function begin(journal: readonly Insertion[], { m, efConstruction }: HnswParams, owner: Owner): CachedGraph {
-  const origin = present(journal[0], "the first insertion of a journal");
+  const origin = assertDefined(journal[0], "the first insertion of a journal");
   const dimension = journal.reduce((longest, { item }) => Math.max(longest, item.embedding.values.length), 0);
   return { owner, origin, graph: new HnswGraph(createKernel(), dimension, { m, efConstruction }) };
 }
@@ -78,7 +78,7 @@ export function missingInsertions({ insertions }: Journal, shape: HnswParams): n
 }
 
 /** Makes up to `limit` missing insertions in the graph of `owner`. Returns the graph if it is complete then. */
-export function advanceGraph(
+export function extendGraph(
   { insertions }: Journal,
   shape: HnswParams,
   limit: number,
@@ -94,7 +94,7 @@ export function advanceGraph(
     entry = begin(insertions, shape, owner);
   }
   markUsed(entry);
-  return entry.graph.follow(insertions, limit) ? entry.graph : undefined;
+  return entry.graph.syncWith(insertions, limit) ? entry.graph : undefined;
 }
 
 /** The items of one store, and its journal if it has a search index. */

@@ -45,14 +45,14 @@ export class HnswLinks {
   }
 
   /** Position of the list of `node` in `layer`. The list begins with its length, followed by the linked nodes. */
-  at(node: number, layer: number): number {
+  offsetOf(node: number, layer: number): number {
     const start = this.#starts[node] ?? 0;
     return layer === 0 ? start : start + 2 * this.#m + 1 + (layer - 1) * (this.#m + 1);
   }
 
   /** The nodes that `node` links to in `layer`, as a view of {@link numbers}. */
-  of(node: number, layer: number): Int32Array {
-    const first = this.at(node, layer) + 1;
+  linksOf(node: number, layer: number): Int32Array {
+    const first = this.offsetOf(node, layer) + 1;
     return this.#numbers.subarray(first, first + (this.#numbers[first - 1] ?? 0));
   }
 
@@ -70,7 +70,7 @@ export class HnswLinks {
 
   /** Replaces the links of `node` in `layer` by `nodes`. */
   write(node: number, layer: number, nodes: Int32Array): void {
-    const offset = this.at(node, layer);
+    const offset = this.offsetOf(node, layer);
     if (node !== this.#size - 1) this.#saveForUndo(offset, 1 + Math.max(nodes.length, this.#numbers[offset] ?? 0));
     this.#numbers[offset] = nodes.length;
     this.#numbers.set(nodes, offset + 1);
@@ -97,13 +97,13 @@ export class HnswLinks {
   }
 
   /** Undoes the last insertion, which made this change. Its lists stay in memory until another node is added. */
-  takeBack(change: Int32Array): void {
+  undo(change: Int32Array): void {
     this.#exchange(change);
     this.#size -= 1;
   }
 
-  /** Repeats the insertion that {@link takeBack} has undone with this change. */
-  doAgain(change: Int32Array): void {
+  /** Repeats the insertion that {@link undo} has undone with this change. */
+  redo(change: Int32Array): void {
     this.#exchange(change);
     this.#size += 1;
   }

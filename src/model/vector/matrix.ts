@@ -35,7 +35,7 @@ export class ItemMatrix {
   }
 
   /** Number of rows for which the last search computed the exact score. */
-  get scored(): number {
+  get scoredCount(): number {
     return this.#scoredCount;
   }
 
@@ -72,7 +72,7 @@ export class ItemMatrix {
     const candidateRows = this.#candidates(k);
     if (candidateRows === undefined) this.#offerAll(topK);
     else this.#offerRows(candidateRows, topK);
-    return topK.inOrder();
+    return topK.sorted();
   }
 
   /** The rows that can be among the best according to the rounded rows; undefined if all rows have to be scored. */
@@ -113,7 +113,7 @@ export class ItemMatrix {
 
   #writeRow(row: number, { values }: Embedding): void {
     this.#write(this.#stride * (row + 1), values);
-    this.#quantizedRows?.note(row);
+    this.#quantizedRows?.requantize(row);
   }
 
   #write(offset: number, values: Float32Array): void {
@@ -127,7 +127,7 @@ export class ItemMatrix {
     const codes = this.#results + this.#capacity;
     if (this.#capacity * this.#stride < this.#coarseFrom) return this.#kernel.memory(codes);
     this.#quantizedRows ??= new QuantizedRows(this.#kernel, this.#stride);
-    const numbers = this.#kernel.memory(codes + QuantizedRows.room(this.#stride, this.#capacity));
+    const numbers = this.#kernel.memory(codes + QuantizedRows.sizeFor(this.#stride, this.#capacity));
     this.#quantizedRows.moveTo(
       { rows: this.#stride, capacity: this.#capacity, results: this.#results, codes },
       numbers,

@@ -68,14 +68,14 @@ export class QuantizedRows {
   }
 
   /** Size of the memory for the rounded numbers of `capacity` rows and of one query, counted in 32-bit numbers. */
-  static room(stride: number, capacity: number): number {
+  static sizeFor(stride: number, capacity: number): number {
     return stride / QUERY_CODES_PER_NUMBER + (capacity * stride) / CODES_PER_NUMBER;
   }
 
   /** Moves the rounded rows to their new position after the memory has grown. */
   moveTo(layout: MemoryLayout, numbers: Float32Array): void {
     const from = this.#layout.codes;
-    numbers.copyWithin(layout.codes, from, from + QuantizedRows.room(this.#stride, this.#quantizedCount));
+    numbers.copyWithin(layout.codes, from, from + QuantizedRows.sizeFor(this.#stride, this.#quantizedCount));
     this.#layout = layout;
     this.#numbers = numbers;
     this.#codes = new Int8Array(numbers.buffer, numbers.byteOffset);
@@ -83,7 +83,7 @@ export class QuantizedRows {
   }
 
   /** Rounds `row` again after its numbers have changed. */
-  note(row: number): void {
+  requantize(row: number): void {
     if (row < this.#quantizedCount) this.#code(row);
   }
 

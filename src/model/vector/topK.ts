@@ -39,7 +39,7 @@ export class TopK {
   }
 
   /** The items kept, best first. */
-  inOrder(): ScoredItem[] {
-    return this.#heap.inOrder().toReversed();
+  sorted(): ScoredItem[] {
+    return this.#heap.sorted().toReversed();
   }
 }

@@ -24,7 +24,7 @@ function describeRole(
 
 /** A client or the controller appears on every side that it can reach. */
 export function sketchCluster(state: ClusterState): ClusterSketch {
-  const disconnectedLinks = [...state.network.links.values()].filter(({ cut }) => cut);
+  const disconnectedLinks = [...state.network.links.values()].filter(({ isDisconnected }) => isDisconnected);
   const reaches = (address: Address, side: readonly Member[]): boolean =>
     side.some(({ id }) => !disconnectedLinks.some(({ from, to }) => from === address && to === id));
   let sides: readonly (readonly Member[])[] = [];

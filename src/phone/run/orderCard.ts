@@ -14,9 +14,9 @@ import { findProductImage } from "../../view/ui/drawing/productImages/findProduc
 
 export interface OrderCard {
   readonly title: string;
-  readonly more: string;
+  readonly subtitle: string;
   readonly name: string;
-  readonly picture: string | undefined;
+  readonly image: string | undefined;
   /** Says which replicas have the order. */
   readonly note: string;
   readonly isLost: boolean;
@@ -72,14 +72,14 @@ export function buildOrderCard(run: Run, phoneNumber: number): OrderCard | undef
   if (name === undefined) return undefined;
   const orderedProduct = datasetByName("products").items.find(({ drafts }) => drafts[0]?.payload.name === name)
     ?.drafts[0];
-  const product = { name, picture: orderedProduct && findProductImage(orderedProduct.payload) };
+  const product = { name, image: orderedProduct && findProductImage(orderedProduct.payload) };
   const { receipts, truth } = monitorOf(run.state);
   const record = receipts.findLast(({ write }) => write.operation.id === phoneOrderId(phoneNumber));
   if (record === undefined) {
     return {
       ...product,
       title: "You placed an order.",
-      more: "Its receipt is no longer available.",
+      subtitle: "Its receipt is no longer available.",
       note: "",
       isLost: false,
     };
@@ -95,6 +95,6 @@ export function buildOrderCard(run: Run, phoneNumber: number): OrderCard | undef
     alive ? { replicaId: id, awaited: status.awaited } : [],
   );
   const awaitedNames = listAwaitedReplicas(receipt, runningReplicas).map(nameOf);
-  const note = `${describeReplicas(run, receipt.copies)}${awaitedNames.length === 0 ? "" : `, waiting for ${formatList(awaitedNames)}`}`;
-  return { ...product, title, more: subtitle, note, isLost: outcome === "lost", isAtRisk: outcome === "atRisk" };
+  const note = `${describeReplicas(run, receipt.storedOn)}${awaitedNames.length === 0 ? "" : `, waiting for ${formatList(awaitedNames)}`}`;
+  return { ...product, title, subtitle, note, isLost: outcome === "lost", isAtRisk: outcome === "atRisk" };
 }

@@ -46,22 +46,22 @@ function replayToMark(inputs: RunInputs, { at, commands, stand }: CommitMark, fr
 
 export class RunFollower {
   #log: { readonly link: string; readonly inputs: RunInputs } | undefined;
-  #lastResult: { readonly followed: FollowedRun; readonly following: FollowResult } | undefined;
+  #lastResult: { readonly followedRun: FollowedRun; readonly result: FollowResult } | undefined;
 
   /** Takes the run to the mark, and not beyond. Throws if the link cannot be read. */
   follow(followedRun: FollowedRun): FollowResult {
     const lastResult = this.#lastResult;
-    if (lastResult !== undefined && deepEqual(lastResult.followed, followedRun)) return lastResult.following;
+    if (lastResult !== undefined && deepEqual(lastResult.followedRun, followedRun)) return lastResult.result;
     // Clear the cache first, because a run that throws during replay cannot be resumed.
     this.#lastResult = undefined;
     const { link, mark } = followedRun;
     const decoded = this.#decodeInputs(link);
     const inputs = { ...decoded, commands: decoded.commands.slice(0, mark.commands) };
     const from =
-      lastResult !== undefined && canResume(lastResult.following, inputs, mark) ? lastResult.following.run : undefined;
+      lastResult !== undefined && canResume(lastResult.result, inputs, mark) ? lastResult.result.run : undefined;
     const firstAttempt = replayToMark(inputs, mark, from);
     const result = firstAttempt.check === "other" ? replayToMark(inputs, mark) : firstAttempt;
-    this.#lastResult = { followed: followedRun, following: result };
+    this.#lastResult = { followedRun, result };
     return result;
   }
 

@@ -9,9 +9,12 @@ let lastExercise: SimulatedExercise | undefined;
 addEventListener("message", async ({ data }: MessageEvent<PhoneWorkerRequest>) => {
   try {
     lastExercise = data.turn && simulateExercise(data.turn, lastExercise);
-    postMessage({ ...(await handlePhoneRequest(follower, data)), played: lastExercise } satisfies PhoneWorkerResponse);
+    postMessage({
+      ...(await handlePhoneRequest(follower, data)),
+      simulation: lastExercise,
+    } satisfies PhoneWorkerResponse);
   } catch (error) {
     console.error(error);
-    postMessage({ checked: { check: "cannot", hash: null }, screen: undefined } satisfies PhoneWorkerResponse);
+    postMessage({ hashCheck: { check: "cannot", hash: null }, screen: undefined } satisfies PhoneWorkerResponse);
   }
 });

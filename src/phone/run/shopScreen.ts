@@ -2,7 +2,7 @@
  * Builds the view model of the shop screen. Stale results look like fresh ones until the lecturer reveals them.
  * Searching only inspects the replicas, so it never changes the run.
  */
-import { present } from "../../base/assert.ts";
+import { assertDefined } from "../../base/assert.ts";
 import { capitalize, plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { PhoneShopState } from "../../data/classroom/classMessages.ts";
@@ -26,26 +26,26 @@ import { buildOrderCard, type OrderCard } from "./orderCard.ts";
 export interface ShopRow {
   readonly name: string;
   /** The name of the product image. */
-  readonly picture: string | undefined;
+  readonly image: string | undefined;
   readonly price: string;
   /** Explains a stale or missing product after the reveal. Empty otherwise. */
   readonly note: string;
-  readonly mark: "old" | "absent" | undefined;
+  readonly staleness: "old" | "absent" | undefined;
   /** Its position in the catalogue; undefined if it cannot be ordered. */
   readonly product: number | undefined;
 }
 
 export interface ShopScreen {
-  readonly name: string;
+  readonly clientName: string;
   readonly order: OrderCard | undefined;
   readonly searches: readonly string[];
   readonly search: string;
   readonly rows: readonly ShopRow[];
   /** The message shown when there are no results. Empty otherwise. */
-  readonly nothing: string;
+  readonly emptyMessage: string;
   /** The name of the replica that the client queries, or empty if there is none. */
   readonly server: string;
-  readonly foot: string;
+  readonly footer: string;
 }
 
 /** The open shop, with the search that this phone has chosen. */
@@ -57,20 +57,21 @@ function searchReplicas({ state, replicas }: Run, queryText: string): Promise<Se
   if (!query.ok) throw new Error(query.message);
   const searchableRun: SearchableRun = {
     isExact: cluster.searchIndex === undefined,
-    look: async (id, name, ...args) => queryReplica(present(replicas.get(id), "a running replica"), name, ...args),
+    query: async (id, name, ...args) =>
+      queryReplica(assertDefined(replicas.get(id), "a running replica"), name, ...args),
   };
   return compareSearch(state, searchableRun, query.vector, PHONE_SEARCH_RESULT_COUNT);
 }
 
 function buildRunFrame({ state, at }: Run): Frame {
-  const extent = { end: at, fact: state.facts.last, branch: 0 };
+  const extent = { end: at, lastSequence: state.eventSequence.last, branch: 0 };
   return buildFrame(state, {
     runId: 0,
-    playing: false,
+    isPlaying: false,
     playbackRate: 1,
-    reachedRate: 0,
+    actualRate: 0,
     failure: undefined,
-    travelled: extent,
+    extent,
   });
 }
 
@@ -81,10 +82,10 @@ function buildRow(result: MarkedResult, { isTold, takesOrders }: ShopVisit): Sho
     takesOrders && isShown ? datasetByName("products").items.findIndex(({ id }) => id === item.id) : -1;
   return {
     name: item.payload.name,
-    picture: findProductImage(item.payload),
+    image: findProductImage(item.payload),
     price: isShown ? formatProductValue(item.payload) : "",
-    note: `${note?.words ?? ""} ${note?.value ?? ""}`.trim(),
-    mark: !isShown ? "absent" : isTold && hasStalePrice(result) ? "old" : undefined,
+    note: `${note?.label ?? ""} ${note?.value ?? ""}`.trim(),
+    staleness: !isShown ? "absent" : isTold && hasStalePrice(result) ? "old" : undefined,
     product: productIndex < 0 ? undefined : productIndex,
   };
 }
@@ -99,7 +100,7 @@ function buildFooter(
   if (answer === undefined) return `Your client is waiting for ${name}.`;
   if (!isTold) return `Your client reads from ${name}.`;
   if (!answer.isWrong) return `Your client reads from ${name}. These results are correct.`;
-  const missingEntries = answers.find(({ replicaId }) => replicaId === server)?.behind?.entries ?? 0;
+  const missingEntries = answers.find(({ replicaId }) => replicaId === server)?.lag?.entries ?? 0;
   if (missingEntries === 0) return `Your client reads from ${name}. Some of these results are wrong.`;
   return `${name} is missing ${plural(missingEntries, "write")}, so your results are stale.`;
 }
@@ -114,13 +115,13 @@ export async function buildShopScreen(run: Run, phoneNumber: number, visit: Shop
     .filter(({ isShown }) => isShown || visit.isTold)
     .map((result) => buildRow(result, { ...visit, takesOrders: visit.takesOrders && order === undefined }));
   return {
-    name: capitalize(formatClientName(clientId)),
+    clientName: capitalize(formatClientName(clientId)),
     order,
     searches: PHONE_SEARCHES,
     search: visit.search,
     rows,
-    nothing: rows.length > 0 ? "" : clientResults.answer === undefined ? "No response." : "Nothing found.",
+    emptyMessage: rows.length > 0 ? "" : clientResults.answer === undefined ? "No response." : "Nothing found.",
     server: clientResults.replicaId === undefined ? "" : nameOf(clientResults.replicaId),
-    foot: buildFooter(clientResults, comparison, visit.isTold),
+    footer: buildFooter(clientResults, comparison, visit.isTold),
   };
 }

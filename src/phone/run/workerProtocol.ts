@@ -17,11 +17,11 @@ export interface PhoneWorkerRequest {
 
 export interface PhoneWorkerResponse {
   /** The result of comparing run hashes. Undefined while the lecturer's run is playing. */
-  readonly checked: PhoneCheck | undefined;
+  readonly hashCheck: PhoneCheck | undefined;
   /** Undefined while no shop is open. */
   readonly screen: ShopScreen | undefined;
   /** Undefined outside an exercise. */
-  readonly played?: SimulatedExercise | undefined;
+  readonly simulation?: SimulatedExercise | undefined;
 }
 
 export async function handlePhoneRequest(
@@ -30,6 +30,6 @@ export async function handlePhoneRequest(
 ): Promise<PhoneWorkerResponse> {
   const { run, check } = follower.follow(followedRun);
   const hashCheck = check && { check, hash: followedRun.mark.stand?.hash ?? null };
-  if (shop === null || !hasProductClients(run.state.config.workload)) return { checked: hashCheck, screen: undefined };
-  return { checked: hashCheck, screen: await buildShopScreen(run, number, { ...shop, search: search ?? shop.search }) };
+  if (shop === null || !hasProductClients(run.state.config.workload)) return { hashCheck, screen: undefined };
+  return { hashCheck, screen: await buildShopScreen(run, number, { ...shop, search: search ?? shop.search }) };
 }

@@ -33,11 +33,11 @@ type DispatchOptions = NonNullable<Parameters<typeof tryCommand>[2]> & {
 function choosePlaybackRate(services: AppServices, { isReal, isSlow }: DispatchOptions) {
   const { playbackRate } = services.store.getState();
   if (isSlow === true && playbackRate > 2 * SLOW_RATE) {
-    return { next: SLOW_RATE, says: "Switched to slow motion. At real speed this takes only a moment." };
+    return { next: SLOW_RATE, notice: "Switched to slow motion. At real speed this takes only a moment." };
   }
   if (isReal !== true || getRateToRestore(services) === undefined) return undefined;
   const reason = playbackRate < REAL_RATE ? " This would take too long in slow motion." : "";
-  return { next: REAL_RATE, says: `${REAL_TIME_NOTICE}${reason}` };
+  return { next: REAL_RATE, notice: `${REAL_TIME_NOTICE}${reason}` };
 }
 
 /** Sends a command and shows a notification if it is rejected. Returns true if it was applied. */
@@ -55,15 +55,15 @@ export async function dispatchCommand(
   const speed = choosePlaybackRate(services, options);
   // Set the rate first, or the story would briefly offer a button to change it.
   if (speed !== undefined) await session.setPlaybackRate(speed.next);
-  const details = speed === undefined ? options : { ...options, says: speed.says, rate: playbackRate };
+  const details = speed === undefined ? options : { ...options, notice: speed.notice, rate: playbackRate };
   const outcome = await notifyOnError(services, () => tryCommand(services, command, details));
-  if (outcome?.taken !== true) {
+  if (outcome?.isAccepted !== true) {
     if (outcome !== undefined) notify(withShownNames(outcome.problem.message));
     if (speed !== undefined) await session.setPlaybackRate(playbackRate);
     return false;
   }
   const shouldResume = options.resume === "always" || (isForClass && !isPuzzleOpen(store.getState()));
-  if (shouldResume && !getLatestState(services).playing) await session.play();
+  if (shouldResume && !getLatestState(services).isPlaying) await session.play();
   return true;
 }
 

@@ -5,13 +5,13 @@ import type { AppServices } from "./services.ts";
 /** Sends commands at one virtual instant, as one undo step. */
 export async function dispatchTogether(
   services: AppServices,
-  [first, ...more]: readonly Command[],
+  [first, ...extraCommands]: readonly Command[],
   options: Parameters<typeof dispatchCommand>[2],
 ): Promise<void> {
   if (first === undefined) return;
-  const { playing } = getLatestState(services);
+  const { isPlaying } = getLatestState(services);
   // A playing run would advance between the commands, and the survivors could react.
   await services.session.pause();
-  await dispatchCommand(services, first, { ...options, more });
-  if (playing) await services.session.play();
+  await dispatchCommand(services, first, { ...options, extraCommands });
+  if (isPlaying) await services.session.play();
 }

@@ -24,7 +24,7 @@ async function restoreOwnRun(services: AppServices): Promise<void> {
   drillRunClosed(ownRun, state.undoRuns);
   // Opening a run has removed the limit that stops a lesson at its next scene.
   const progress = selectLessonProgress(store.getState());
-  if (progress !== undefined) await notifyOnError(services, () => services.session.hold(getStopTime(progress)));
+  if (progress !== undefined) await notifyOnError(services, () => services.session.holdAt(getStopTime(progress)));
 }
 
 /** Shows the table. If one of its runs is open, the user's own run returns behind the table. */

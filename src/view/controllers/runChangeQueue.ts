@@ -8,12 +8,12 @@ const queues = new WeakMap<AppServices, SerialQueue>();
 export function queueRunChange<Result>(services: AppServices, change: () => Promise<Result>): Promise<Result> {
   const queue = queues.get(services) ?? new SerialQueue();
   queues.set(services, queue);
-  return queue.take(change);
+  return queue.enqueue(change);
 }
 
 /** Cancels any run that is still being opened, then queues `change`. */
 export async function preemptRunChange<Result>(services: AppServices, change: () => Promise<Result>): Promise<Result> {
   const { session, frames } = services;
-  if (frames.latest?.opening !== undefined) await session.cancelOpening();
+  if (frames.latest?.loadProgress !== undefined) await session.cancelOpening();
   return await queueRunChange(services, change);
 }

@@ -5,7 +5,7 @@
 
 import { formatClock } from "../../base/formatTime.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { later, type Micros } from "../../base/units.ts";
+import { type Micros, maxTime } from "../../base/units.ts";
 import { describeMemoryUse } from "../../data/datasets/memoryEstimate.ts";
 import { keepOnlyScripted } from "../../data/scenarios/actions/scriptedCommands.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
@@ -44,7 +44,7 @@ async function openSavedRun({ session, store }: AppServices, run: SavedRun, isSt
   const isBehindLesson = scenario !== undefined && run.scenario === undefined;
   const { rate, playing } = (isBehindLesson || isStart || run.rate !== undefined ? run.playback : undefined) ?? {
     rate: run.rate ?? now.playbackRate,
-    playing: now.playing,
+    playing: now.isPlaying,
   };
   // A puzzle opens paused, at its exact start time.
   const isPuzzle = isPuzzleOpen({ scenario: run.scenario });
@@ -69,9 +69,9 @@ interface RunRewrite extends Omit<UndoableChange, "before" | "at" | "end"> {
   /** The time at which to open the run. Defaults to the playhead position. */
   readonly at?: Micros;
   /** Returns the notice. `branch` is the name of the branch that the open run becomes. */
-  readonly says: (branch: string) => string;
+  readonly describe: (branch: string) => string;
   /** Called once the run is open. */
-  readonly afterwards?: () => Promise<void>;
+  readonly onOpened?: () => Promise<void>;
 }
 
 /**
@@ -87,12 +87,12 @@ async function openRewrittenRun(services: AppServices, rewrite: RunRewriter): Pr
   const { scenario, currentBranch, recordChange, notify } = store.getState();
   if (typeof rewritten === "string") return notify(rewritten);
   if (isPuzzleOpen({ scenario })) return notify("That would start a new run, which is not allowed in a puzzle.");
-  const { inputs, at = now, says, afterwards, ...change } = rewritten;
-  const end = frames.own?.travelled.end ?? now;
+  const { inputs, at = now, describe, onOpened, ...change } = rewritten;
+  const end = frames.realFrame?.extent.end ?? now;
   if (!(await openSavedRun(services, { inputs, at, scenario }, false))) return;
-  recordChange({ before, at: now, end: later(end, now), ...change });
-  notify(says(currentBranch.name), "undo");
-  await afterwards?.();
+  recordChange({ before, at: now, end: maxTime(end, now), ...change });
+  notify(describe(currentBranch.name), "undo");
+  await onOpened?.();
 }
 
 /** Replaces the open run with the result of `rewrite`, as an undoable step. `first` is awaited beforehand. */
@@ -113,10 +113,10 @@ export async function rewriteRun(
  * is used.
  */
 async function captureOpenRun({ session, store }: AppServices): Promise<SavedRun> {
-  const { shownViolation, scenario, playbackRate: rate, playing } = store.getState();
+  const { shownViolation, scenario, playbackRate: rate, isPlaying } = store.getState();
   const current = await session.inputs();
   // Viewing a violation does not count as pausing.
-  const playback = { rate, playing: playing || shownViolation?.wasPlaying === true };
+  const playback = { rate, playing: isPlaying || shownViolation?.wasPlaying === true };
   return { inputs: current.inputs, at: shownViolation?.from ?? current.at, scenario, playback };
 }
 
@@ -323,7 +323,7 @@ export async function endScript(services: AppServices): Promise<void> {
       inputs: { ...inputs, commands: inputs.commands.filter((timed) => timed.at <= now) },
       name: `Without the script, from ${formatClock(now)}`,
       endsScript: true,
-      says: (branch) => `Scripted events are stopped. The full run is kept as “${branch}”.`,
+      describe: (branch) => `Scripted events are stopped. The full run is kept as “${branch}”.`,
     };
   };
   await queueRunChange(services, () => notifyOnError(services, () => openRewrittenRun(services, withoutRest)));

@@ -19,14 +19,14 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "give":
       await dispatchCommand(services, action.commands[0], {
         ...action,
-        more: action.commands.slice(1),
+        extraCommands: action.commands.slice(1),
         resume: "always",
       });
       return;
     case "choose":
       return await setReplicationMode(services, action.mode);
     case "again":
-      return await replayFaultWithQuorum(services, action.at, action.copies);
+      return await replayFaultWithQuorum(services, action.at, action.quorumSize);
     case "search":
       setQueryToWrite(services, action.sequence);
       // The focus stays out of the search field: the space bar would type there, and a phone would show its keyboard.

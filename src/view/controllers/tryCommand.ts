@@ -15,8 +15,8 @@ import { afterPreview } from "./lessons/closePreview.ts";
 import type { AppServices } from "./services.ts";
 
 interface DispatchOptions {
-  readonly more?: readonly UserCommand[];
-  readonly says?: string | undefined;
+  readonly extraCommands?: readonly UserCommand[];
+  readonly notice?: string | undefined;
   readonly rate?: number | undefined;
   readonly name?: string;
   readonly isRouted?: boolean;
@@ -25,7 +25,7 @@ interface DispatchOptions {
 /**
  * Sends a command and returns the outcome without showing an error. Use `dispatchCommand` to show errors.
  * - `more`: further commands in the same undo step.
- * - `says`: text for the start of the notification.
+ * - `notice`: text for the start of the notification.
  * - `rate`: the playback rate to restore on undo.
  * - `name`: the name of the undo step and of a new branch, instead of the first command's name.
  * - `isRouted`: the commands already name machines, even if one shard is shown.
@@ -41,36 +41,36 @@ export function tryCommand(
 async function sendAndRecord(
   services: AppServices,
   command: UserCommand,
-  { more = [], says, rate, name, isRouted = false }: DispatchOptions,
+  { extraCommands = [], notice, rate, name, isRouted = false }: DispatchOptions,
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
   const state = store.getState();
   const route = (input: UserCommand): RoutedCommand => (isRouted ? { command: input } : routeCommand(state, input));
   const routed = route(command);
-  const others = more.map(route);
-  const limitError = [command, ...more]
+  const others = extraCommands.map(route);
+  const limitError = [command, ...extraCommands]
     .map((input) => replicaLimitError(frames.latest?.replicas ?? [], input))
     .find(Boolean);
-  if (limitError !== undefined) return { taken: false, problem: { field: "replicaId", message: limitError } };
+  if (limitError !== undefined) return { isAccepted: false, problem: { field: "replicaId", message: limitError } };
   const { inputs: before, at: now } = await session.inputs();
   const puzzle = state.scenario?.puzzle;
   const moves = [routed, ...others].map((move) => ({ at: now, ...move }));
   const foul =
     puzzle && (await import("../../model/protocol/lessons/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
-  if (foul !== undefined) return { taken: false, problem: { field: "kind", message: foul } };
+  if (foul !== undefined) return { isAccepted: false, problem: { field: "kind", message: foul } };
   const outcome = await session.command(routed.command, routed.shard);
-  if (!outcome.taken) return outcome;
+  if (!outcome.isAccepted) return outcome;
   const { at } = outcome;
   // A slightly stale frame is good enough, but a later one is not: a playing run advances during the other commands.
-  const end = frames.own?.travelled.end ?? at;
+  const end = frames.realFrame?.extent.end ?? at;
   for (const next of others) {
     const also = await session.command(next.command, next.shard);
-    if (!also.taken) return also;
+    if (!also.isAccepted) return also;
   }
   const { lanes, currentBranch, recordCommand } = store.getState();
   const change = { before, at, end, name: name ?? formatRoutedCommandName(state, routed, at, lanes), rate };
   recordCommand(change);
-  notifyAfterCommand(services, change, currentBranch.name, says);
+  notifyAfterCommand(services, change, currentBranch.name, notice);
   return outcome;
 }
 

@@ -52,12 +52,12 @@ export function nameAsMachines<Text>(describe: () => Text): Text {
 }
 
 /** Calls `describe` for something in a shard that is not open, whose replicas have these names. */
-export function nameAsListed<Text>(names: readonly (string | undefined)[], describe: () => Text): Text {
+export function withListedNames<Text>(names: readonly (string | undefined)[], describe: () => Text): Text {
   return withNamer((id) => names[slotOf(id)], describe);
 }
 
 /** Calls `describe` for something that happened at `at`, when a replica may have been on another machine. */
-export function nameAsOf<Text>(at: number | undefined, describe: () => Text): Text {
+export function withNamesAsOf<Text>(at: number | undefined, describe: () => Text): Text {
   if (at === undefined || currentNames.moves.length === 0 || override === machineName) return describe();
   return withNamer((id) => nameReplicaAt(currentNames, id, micros(Math.round(at))), describe);
 }

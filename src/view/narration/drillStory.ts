@@ -30,7 +30,8 @@ function narrateWrongAnswer(
       reason: `${onlyIsolated ? "Isolated clients" : "Clients"} reach none of its replicas, but get no error.`,
     };
   const returnedNeighbours = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
-  const name = [...returnedNeighbours, ...(comparison?.truth ?? [])].find(({ id }) => id === itemId)?.item.payload.name;
+  const name = [...returnedNeighbours, ...(comparison?.trueNearest ?? [])].find(({ id }) => id === itemId)?.item.payload
+    .name;
   if (comparison !== undefined && name === undefined) return undefined;
   const item = name === undefined ? "an item" : `“${name}”`;
   const findingText = {
@@ -51,7 +52,7 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   const { moments, outage, headline, cause, writesEndAt = Infinity, agreesAt = Infinity } = result;
   const { virtualNow: now, scenario } = state;
   const leavesShard = story.step?.action.kind === "showShard" && story.step.action.shard === undefined;
-  const link = leavesShard && story.step ? { more: story.step } : {};
+  const link = leavesShard && story.step ? { secondaryButton: story.step } : {};
   const next = moments.find(({ at }) => at > now);
   const step: StoryButton = next ? { label: next.label, action: { kind: "seek", at: next.at } } : TABLE_BUTTON;
   const wrongAnswer = selectShownWrongAnswer(state);

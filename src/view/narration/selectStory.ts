@@ -37,8 +37,8 @@ export const COMPUTING_STORY: Story = {
 };
 
 /** True while a newly opened run is being computed and there is nothing else to show. */
-export function isComputingRun({ opening, travelled }: Pick<ViewState, "opening" | "travelled">): boolean {
-  return opening !== undefined && travelled.end === 0;
+export function isComputingRun({ loadProgress, extent }: Pick<ViewState, "loadProgress" | "extent">): boolean {
+  return loadProgress !== undefined && extent.end === 0;
 }
 
 function narrateFailure({ failure }: StoryState): Story | undefined {

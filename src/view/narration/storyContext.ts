@@ -14,7 +14,7 @@ export interface StoryContext {
   readonly run: RunConfig;
   readonly config: ClusterConfig;
   readonly health: ClusterHealth;
-  readonly past: StoryHistory;
+  readonly history: StoryHistory;
   readonly losses: LossCounts;
 }
 
@@ -25,14 +25,14 @@ export function createStoryContext(facts: StoryState, run: RunConfig): StoryCont
     run,
     config,
     health: assessClusterHealth(facts, config),
-    past: selectStoryHistory(facts),
+    history: selectStoryHistory(facts),
     losses: countLostWrites(facts),
   };
 }
 
 /** Poses a question that the run will answer by itself. A paused run gets a play button instead of `note`. */
 export function suggestWaiting({ facts }: StoryContext, question: string, note: string): StorySuggestion {
-  return facts.playing ? { question, note } : { question, step: PLAY_BUTTON };
+  return facts.isPlaying ? { question, note } : { question, step: PLAY_BUTTON };
 }
 
 /** If the user would wait longer than this in wall-clock time, the story offers faster playback. */

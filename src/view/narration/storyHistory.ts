@@ -10,14 +10,14 @@ interface ExecutedCommand {
   readonly event: ClusterEvent;
   readonly command: Command;
   /** True if the user issued the command. */
-  readonly isOwn: boolean;
+  readonly isByUser: boolean;
 }
 
 /** Events and commands up to the playhead. */
 export interface StoryHistory {
   readonly events: readonly ClusterEvent[];
   /** Commands that changed replicas, the network or settings, oldest first. */
-  readonly done: readonly ExecutedCommand[];
+  readonly executedCommands: readonly ExecutedCommand[];
 }
 
 /** Commands that only generate client traffic or copy data. They do not affect the story. */
@@ -31,14 +31,14 @@ const WORKLOAD_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
 ]);
 
 /** Selects the events up to the playhead, and the commands among them that changed the cluster. */
-export function selectStoryHistory({ feed, travelled }: Pick<RunState, "feed" | "travelled">): StoryHistory {
-  const events = feed.filter(({ sequence }) => sequence <= travelled.fact);
+export function selectStoryHistory({ feed, extent }: Pick<RunState, "feed" | "extent">): StoryHistory {
+  const events = feed.filter(({ sequence }) => sequence <= extent.lastSequence);
   const executedCommands = events.flatMap((event): readonly ExecutedCommand[] => {
     const { fact } = event;
     if (fact.kind !== "commandDone" || WORKLOAD_COMMANDS.has(fact.command.kind)) return [];
-    return [{ event, command: fact.command, isOwn: fact.by === undefined }];
+    return [{ event, command: fact.command, isByUser: fact.by === undefined }];
   });
-  return { events, done: executedCommands };
+  return { events, executedCommands };
 }
 
 export function isPartitionCommand(command: Command): boolean {
@@ -52,23 +52,25 @@ export function disablesReplica(command: Command): boolean {
 
 /** Returns the sides of the last partition once it has healed. Undefined if it affected only a single link. */
 export function getHealedPartition(
-  { done }: StoryHistory,
+  { executedCommands }: StoryHistory,
   blockedLinks: readonly unknown[],
 ): readonly (readonly Address[])[] | undefined {
-  const last = done.findLast(({ command }) => isPartitionCommand(command))?.command;
+  const last = executedCommands.findLast(({ command }) => isPartitionCommand(command))?.command;
   if (last === undefined || blockedLinks.length > 0) return undefined;
   if (last.kind === "partition") return last.groups;
   return last.kind === "isolate" ? [[last.replicaId]] : undefined;
 }
 
-export function hasExecuted({ done }: StoryHistory, matches: (command: Command) => boolean): boolean {
-  return done.some(({ command }) => matches(command));
+export function hasExecuted({ executedCommands }: StoryHistory, matches: (command: Command) => boolean): boolean {
+  return executedCommands.some(({ command }) => matches(command));
 }
 
 /** Returns the last lost write, unless a command without `revealsLoss` has followed it. */
-export function findRecentLoss({ events, done }: StoryHistory): ClusterEvent | undefined {
+export function findRecentLoss({ events, executedCommands }: StoryHistory): ClusterEvent | undefined {
   const lossEvent = events.findLast(({ fact }) => fact.kind === "writeLost");
-  const last = done.findLast(({ command: { kind } }) => !(isFaultKind(kind) && FAULT_DISPLAY[kind].revealsLoss));
+  const last = executedCommands.findLast(
+    ({ command: { kind } }) => !(isFaultKind(kind) && FAULT_DISPLAY[kind].revealsLoss),
+  );
   return lossEvent === undefined || (last !== undefined && last.event.sequence > lossEvent.sequence)
     ? undefined
     : lossEvent;

@@ -69,7 +69,7 @@ export function formatStageNames(addresses: readonly Address[]): string {
 /** Refers to clients by the replicas that they are attached to. */
 export function formatClientsByReplica(selectedClients: ClientRefs, clients: readonly ClientSummary[]): string {
   const ids = selectedClients.map(({ clientId }) => clientId);
-  const homes = clients.filter(({ clientId }) => ids.includes(clientId)).map(({ home }) => home);
+  const homes = clients.filter(({ clientId }) => ids.includes(clientId)).map(({ homeReplica }) => homeReplica);
   const homeNames = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${shownName(home)}'s`);
   return `${formatList(homeNames)} ${homes.length === 1 ? "client" : "clients"}`;
 }
@@ -96,7 +96,7 @@ export function acknowledgesAtOnce(config: ClusterConfig): boolean {
 
 /** Returns a replica's clients, or else the first client, so that isolating the replica always affects some client. */
 export function getClientsToIsolate(replicaId: ReplicaId, clients: readonly ClientSummary[]): readonly ClientSummary[] {
-  const homeClients = clients.filter(({ home }) => home === replicaId);
+  const homeClients = clients.filter(({ homeReplica }) => homeReplica === replicaId);
   return homeClients.length > 0 ? homeClients : clients.slice(0, 1);
 }
 

@@ -25,8 +25,8 @@ export type StoryAction =
     }
   /** Changes the replication mode, replaying the run if necessary. */
   | { readonly kind: "choose"; readonly mode: ReplicationMode }
-  /** Replays the user's partition or crash at time `at` with a write quorum of `copies`. */
-  | { readonly kind: "again"; readonly at: Micros; readonly copies: number }
+  /** Replays the user's partition or crash at time `at` with a write quorum of `quorumSize`. */
+  | { readonly kind: "again"; readonly at: Micros; readonly quorumSize: number }
   /** Searches on `replicaId` for the product whose write was acknowledged in event `sequence`. */
   | { readonly kind: "search"; readonly replicaId: ReplicaId; readonly sequence: number }
   /** Closes the search panel and returns to the main story. */
@@ -61,9 +61,9 @@ export interface StoryButton {
 /** Something in the past that a story still mentions, so that the stage continues to draw it. */
 export interface StoryTrace {
   /** The sides of a partition that has healed. */
-  readonly cut?: readonly (readonly Address[])[];
+  readonly healedGroups?: readonly (readonly Address[])[];
   /** The number of lost writes, and the only replica that had them. */
-  readonly gone?: { readonly from: ReplicaId; readonly count: number };
+  readonly lostWrites?: { readonly from: ReplicaId; readonly count: number };
 }
 
 /** One story: what happened, why, and a question with a button to try something next. */
@@ -71,21 +71,21 @@ export interface Story {
   readonly sentence: string;
   readonly reason: string;
   /** The failed requests that this story accounts for. `failingClientStories.ts` replaces it while others fail. */
-  readonly explains?:
+  readonly explainedFailures?:
     | "strayRequests" // Clients occasionally try a replica that is unavailable.
     | "someFailures" // A fault blocks some of the clients.
     | "writeOutage"
     | "allFailures";
   /** The part of the headline that names replicas with a backlog. It stays there while only some requests fail. */
-  readonly backlog?: string;
+  readonly backlogText?: string;
   /** A second button, which shows something that explains the reason. */
-  readonly more?: StoryButton;
+  readonly secondaryButton?: StoryButton;
   readonly question?: string;
   readonly step?: StoryButton;
   /** The replica that the story is about. A search starts from its client. */
-  readonly about?: ReplicaId;
+  readonly subjectId?: ReplicaId;
   /** True when the logs on the stage show what the sentence says. Their cells then show term numbers. */
-  readonly readsLogs?: true;
+  readonly showsLogTerms?: true;
   readonly trace?: StoryTrace;
   /** True if the sentence says that writes are at risk. The counters are then amber even before the first such write. */
   readonly warnsOfLoss?: true;
@@ -94,25 +94,25 @@ export interface Story {
   /** A line under the button: a side effect, or the reason why nothing needs to be done. */
   readonly note?: string;
   /** A link after the note: another way to continue. */
-  readonly otherStep?: StoryButton;
+  readonly alternativeButton?: StoryButton;
 }
 
 /** The end of a story: a question with the button that answers it, or a note. */
-export type StorySuggestion = Pick<Story, "question" | "step" | "about" | "note" | "otherStep">;
+export type StorySuggestion = Pick<Story, "question" | "step" | "subjectId" | "note" | "alternativeButton">;
 
 /** The parts of the view's state from which stories are made. */
 export type StoryState = Pick<
   ViewState,
   | "replicas"
   | "clients"
-  | "cuts"
+  | "disconnectedLinks"
   | "config"
   | "feed"
   | "feedOmitted"
   | "virtualNow"
   | "failure"
-  | "opening"
-  | "travelled"
+  | "loadProgress"
+  | "extent"
   | "counters"
   | "requests"
   | "doomedWrites"
@@ -121,12 +121,12 @@ export type StoryState = Pick<
   | "embedding"
   | "conflict"
   | "seenConflictAt"
-  | "playing"
+  | "isPlaying"
   | "playbackRate"
-  | "gameDay"
+  | "randomFaults"
   | "verdicts"
   | "query"
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "group" | "groups" | "controller" | "metadata" | "modes" | "currentBranch">>;
+  Partial<Pick<ViewState, "sharded" | "membership" | "groups" | "controller" | "metadata" | "modes" | "currentBranch">>;

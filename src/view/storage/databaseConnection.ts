@@ -27,7 +27,7 @@ export class ReconnectingDatabase<Schema extends DBSchema> {
   }
 
   /** Runs `work`, and retries once on a new connection if the old one was closed. `work` must be idempotent. */
-  async use<Result>(work: (database: IDBPDatabase<Schema>) => Promise<Result>): Promise<Result> {
+  async withDatabase<Result>(work: (database: IDBPDatabase<Schema>) => Promise<Result>): Promise<Result> {
     try {
       return await work(this.#database);
     } catch (error) {

@@ -69,12 +69,12 @@ export class RunStorage {
 
   /** All stored runs, the newest first, without their content. */
   async list(): Promise<readonly StoredRunSummary[]> {
-    const runs = await this.#connection.use((database) => database.getAll("runs"));
+    const runs = await this.#connection.withDatabase((database) => database.getAll("runs"));
     return runs.map(summaryOf).sort(oldestFirst).reverse();
   }
 
   get(id: string): Promise<StoredRun | undefined> {
-    return this.#connection.use((database) => database.get("runs", id));
+    return this.#connection.withDatabase((database) => database.get("runs", id));
   }
 
   /**
@@ -87,7 +87,7 @@ export class RunStorage {
       await this.delete(id);
     for (;;) {
       try {
-        await this.#connection.use((database) => database.put("runs", run));
+        await this.#connection.withDatabase((database) => database.put("runs", run));
         return;
       } catch (error) {
         if (!isStorageFull(error)) throw error;
@@ -105,7 +105,7 @@ export class RunStorage {
   }
 
   async delete(id: string): Promise<void> {
-    await this.#connection.use((database) => database.delete("runs", id));
+    await this.#connection.withDatabase((database) => database.delete("runs", id));
   }
 
   close(): void {

@@ -138,7 +138,7 @@ export class TrialStorage {
     if (this.#hasFailed) return undefined;
     try {
       this.#connection ??= ReconnectingDatabase.open(openTrialDatabase);
-      return await (await this.#connection).use(work);
+      return await (await this.#connection).withDatabase(work);
     } catch (error) {
       this.#hasFailed = true;
       console.warn("This browser cannot keep the drill’s results, so a reload will compute them again.", error);

@@ -48,7 +48,7 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, 
   return {
     replicaId,
     alive,
-    ...(frame.membership === undefined ? {} : { membership: frame.membership, goesBy: status.members }),
+    ...(frame.membership === undefined ? {} : { membership: frame.membership, knownMembers: status.members }),
     role: status.role,
     term: status.currentTerm,
     lag: frame.lag,
@@ -58,7 +58,7 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, 
     vectorCount: status.vectorCount,
     doomedCount: frame.doomedCount,
     conditions: status.conditions,
-    quarantined: status.quarantined,
+    isQuarantined: status.isQuarantined,
     handsOverTo: status.handsOverTo,
     takeover: status.takeover,
     ...(status.indexRebuild && { indexRebuild: status.indexRebuild }),
@@ -68,24 +68,25 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, 
     ...(controller && { logEnd: { term: frame.lastLogTerm, logIndex: frame.lastLogIndex } }),
     ...(status.appliedTo.logIndex < 0 && { isEmpty: true }),
     disk: frame.disk,
-    keeps: frame.peer?.hints ?? [],
+    hints: frame.leaderless?.hints ?? [],
   };
 }
 
 function summarizeClient(
-  { clientId, home, region, writesTo, openWrite, missed }: ClientFrame,
-  { replicas, cuts, config }: Frame,
+  { clientId, homeReplica, region, writesTo, openWrite, missedWrite }: ClientFrame,
+  { replicas, disconnectedLinks, config }: Frame,
 ): ClientSummary {
   const isSilent = (id: ReplicaId) =>
-    !isConnected(cuts, clientId, id) || replicas.some(({ replicaId, alive }) => replicaId === id && !alive);
+    !isConnected(disconnectedLinks, clientId, id) ||
+    replicas.some(({ replicaId, alive }) => replicaId === id && !alive);
   // A client that has nothing to write waits for nobody.
   const hasWrites = openWrite !== undefined || config.workload.writesPerSecond > 0;
   return {
     clientId,
-    home,
+    homeReplica,
     ...(region !== undefined && { region }),
     strandedAt: hasWrites ? writesTo.find(isSilent) : undefined,
-    missed,
+    missedWrite,
   };
 }
 
@@ -147,12 +148,12 @@ function truncateAtBranch(
 
 /** After a rewind, a frame lacks the later replicas and moves, but the feed still has their events. */
 function listShardNames(before: RunState, frame: Frame): ShardNames {
-  const { sharded, runId, travelled, virtualNow } = frame;
+  const { sharded, runId, extent, virtualNow } = frame;
   if (sharded === undefined) return OWN_NAMES;
-  const names = sharded.shards[sharded.shown]?.names ?? [];
-  const moves = sharded.arrived.filter(({ shard }) => shard === sharded.shown);
-  const isSame = before.runId === runId && before.travelled.branch === travelled.branch;
-  const looksBack = isSame && getShownShard(before) === sharded.shown && virtualNow < travelled.end;
+  const names = sharded.shards[sharded.selectedShard]?.names ?? [];
+  const moves = sharded.completedMoves.filter(({ shard }) => shard === sharded.selectedShard);
+  const isSame = before.runId === runId && before.extent.branch === extent.branch;
+  const looksBack = isSame && getShownShard(before) === sharded.selectedShard && virtualNow < extent.end;
   const knownNames = looksBack ? before.shardNames : OWN_NAMES;
   return {
     names: [...names, ...knownNames.names.slice(names.length)],
@@ -162,7 +163,7 @@ function listShardNames(before: RunState, frame: Frame): ShardNames {
 
 /** Returns totals over all shards in the shard overview, and otherwise the values of the visible shard or cluster. */
 function shardFacts(before: RunState & ShardSelection, frame: Frame) {
-  const { sharded, counters, doomedWrites, verdicts, cuts } = frame;
+  const { sharded, counters, doomedWrites, verdicts, disconnectedLinks } = frame;
   const isOverview = sharded !== undefined && isShardOverview({ ...before, sharded });
   const totals = isOverview ? aggregateShards(frame, sharded, before) : undefined;
   return {
@@ -176,7 +177,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     modes: keepIfEqual(before.modes, sumModeCounts(isOverview ? sharded.shards : [frame])),
     stranded: keepIfEqual(before.stranded, (totals ?? frame).stranded),
     verdicts: keepIfEqual(before.verdicts, totals?.verdicts ?? verdicts),
-    cuts: keepIfEqual(before.cuts, totals?.cuts ?? cuts),
+    disconnectedLinks: keepIfEqual(before.disconnectedLinks, totals?.disconnectedLinks ?? disconnectedLinks),
   };
 }
 
@@ -187,23 +188,23 @@ export function extractFrameState(before: RunState & ShardSelection, fullFrame: 
     ...shardFacts(before, fullFrame),
     runId: frame.runId,
     config: keepIfEqual(before.config, frame.config),
-    group: keepIfEqual(
-      before.group,
-      fullFrame.group && {
-        ...fullFrame.group,
-        atFirst: getInitialMembersConfig(fullFrame),
-        asSet: fullFrame.config.cluster,
+    membership: keepIfEqual(
+      before.membership,
+      fullFrame.membership && {
+        ...fullFrame.membership,
+        initialConfig: getInitialMembersConfig(fullFrame),
+        configured: fullFrame.config.cluster,
       },
     ),
     controller: keepIfEqual(before.controller, frame.controller),
     metadata: keepIfEqual(before.metadata, frame.metadata),
-    customers: keepIfEqual(before.customers, frame.customers),
+    searchQuality: keepIfEqual(before.searchQuality, frame.searchQuality),
     virtualNow: frame.virtualNow,
-    travelled: keepIfEqual(before.travelled, frame.travelled),
+    extent: keepIfEqual(before.extent, frame.extent),
     runHash: frame.runHash,
-    playing: frame.playing,
+    isPlaying: frame.isPlaying,
     playbackRate: frame.playbackRate,
-    reachedRate: frame.reachedRate,
+    actualRate: frame.actualRate,
     replicas: summaries(before.replicas, frame),
     clients: keepIfEqual(
       before.clients,
@@ -211,17 +212,17 @@ export function extractFrameState(before: RunState & ShardSelection, fullFrame: 
     ),
     groups: keepIfEqual(before.groups, frame.groups),
     partitionedAt: frame.partitionedAt,
-    gameDay: keepIfEqual(before.gameDay, frame.gameDay),
+    randomFaults: keepIfEqual(before.randomFaults, frame.randomFaults),
     embedding: keepIfEqual(before.embedding, frame.embedding),
     conflict: keepIfEqual(before.conflict, frame.conflict),
-    followed: keepIfEqual(before.followed, frame.followed),
-    stepped: keepIfEqual(before.stepped, frame.stepped),
+    followedItem: keepIfEqual(before.followedItem, frame.followedItem),
+    stepOutcome: keepIfEqual(before.stepOutcome, frame.stepOutcome),
     receipts: keepIfEqual(before.receipts, frame.receipts),
     searches: keepIfEqual(before.searches, frame.searches),
     failure: keepIfEqual(before.failure, frame.failure),
-    opening: keepIfEqual(before.opening, frame.opening),
+    loadProgress: keepIfEqual(before.loadProgress, frame.loadProgress),
     preview: frame.preview,
-    indexing: keepIfEqual(before.indexing, frame.indexing),
+    indexProgress: keepIfEqual(before.indexProgress, frame.indexProgress),
   };
 }
 
@@ -230,22 +231,22 @@ function longestLag(samples: readonly LagSample[]): number {
 }
 
 /** The highest numbers of bad answers and failed writes, and the longest lag so far. A new branch starts again from `past`. */
-function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: FrameBatch): PeakMetrics {
+function updatePeaks(before: RunState, past: LaneSeries, { frame, branchPoint, lanes }: FrameBatch): PeakMetrics {
   const clusterFacts = {
     counters: frame.counters,
     sharded: frame.sharded,
     requests: (frame.sharded ?? frame).requests,
   };
   const now = {
-    stale: frame.customers?.stale ?? 0,
+    stale: frame.searchQuality?.stale ?? 0,
     empty: countFailedSearches(clusterFacts),
     failedWrites: countFailedWrites(clusterFacts),
     lag: longestLag(lanes),
   };
   if (frame.runId !== before.runId || frame.preview !== undefined) return now;
-  if (cut !== undefined) return { ...now, lag: Math.max(now.lag, longestLag(past.samples)) };
-  const { stale, empty, failedWrites, lag } = before.furthest;
-  return keepIfEqual(before.furthest, {
+  if (branchPoint !== undefined) return { ...now, lag: Math.max(now.lag, longestLag(past.samples)) };
+  const { stale, empty, failedWrites, lag } = before.peaks;
+  return keepIfEqual(before.peaks, {
     stale: Math.max(stale, now.stale),
     empty: Math.max(empty, now.empty),
     failedWrites: Math.max(failedWrites, now.failedWrites),
@@ -274,7 +275,7 @@ function findKeptShard(before: ViewState, { sharded }: Frame): number | undefine
     (isShardView(view) || layout.isFollowing || selectInspected(before) !== undefined) &&
     scenario?.lesson === undefined &&
     loadingScenario === undefined;
-  return isKept && shard !== undefined && shard === sharded?.shown ? shard : undefined;
+  return isKept && shard !== undefined && shard === sharded?.selectedShard ? shard : undefined;
 }
 
 /** Resets the UI state that refers to the previous run. */
@@ -304,11 +305,11 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   };
 }
 
-type History = Pick<RunState, "feed" | "feedOmitted" | "lacksElections" | "lanes" | "furthest">;
+type History = Pick<RunState, "feed" | "feedOmitted" | "lacksElections" | "lanes" | "peaks">;
 
 function noHistory(): History {
-  const furthest = { stale: 0, empty: 0, failedWrites: 0, lag: 0 };
-  return { feed: [], feedOmitted: 0, lacksElections: false, lanes: EMPTY_LANES, furthest };
+  const peaks = { stale: 0, empty: 0, failedWrites: 0, lag: 0 };
+  return { feed: [], feedOmitted: 0, lacksElections: false, lanes: EMPTY_LANES, peaks };
 }
 
 /** Keeps the history of a shard while another shard or a preview is shown, because each event comes only once. */
@@ -316,19 +317,19 @@ class HistoryCache {
   readonly #byShard = new Map<number, History>();
 
   /** The history to which the content of `frame` is added. */
-  before(state: ViewState, { frame, cut }: FrameBatch): History {
+  getBase(state: ViewState, { frame, branchPoint }: FrameBatch): History {
     if (frame.runId !== state.runId) {
       this.#byShard.clear();
       return noHistory();
     }
-    const { feed, feedOmitted, lacksElections, lanes, furthest } = state;
-    const history = { feed, feedOmitted, lacksElections, lanes, furthest };
+    const { feed, feedOmitted, lacksElections, lanes, peaks } = state;
+    const history = { feed, feedOmitted, lacksElections, lanes, peaks };
     const [shownShard, next] = [getShownShard(state), getShownShard(frame)];
     const isSame = shownShard === next && frame.preview === state.preview;
     if (!isSame && state.preview === undefined) this.#byShard.set(shownShard, history);
-    if (cut !== undefined)
+    if (branchPoint !== undefined)
       for (const [shard, stored] of this.#byShard)
-        this.#byShard.set(shard, { ...stored, ...truncateAtBranch(stored, getBranchStart(cut, shard)) });
+        this.#byShard.set(shard, { ...stored, ...truncateAtBranch(stored, getBranchStart(branchPoint, shard)) });
     if (isSame) return history;
     return (frame.preview === undefined ? this.#byShard.get(next) : undefined) ?? noHistory();
   }
@@ -341,18 +342,18 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
   return (batch) => {
     const before = store.getState();
     const isNewRun = batch.frame.runId !== before.runId;
-    const previous = { ...before, ...histories.before(before, batch) };
-    const branchStart = batch.cut && getBranchStart(batch.cut, getShownShard(batch.frame));
+    const previous = { ...before, ...histories.getBase(before, batch) };
+    const branchStart = batch.branchPoint && getBranchStart(batch.branchPoint, getShownShard(batch.frame));
     const base = branchStart === undefined ? previous : { ...previous, ...truncateAtBranch(previous, branchStart) };
-    const { virtualNow, travelled } = batch.frame;
+    const { virtualNow, extent } = batch.frame;
     // After rewinding, a frame does not list the leaders that were elected later.
-    const looksBack = virtualNow < travelled.end && base.lanes.leaderships.length > 0 && batch.cut === undefined;
+    const looksBack = virtualNow < extent.end && base.lanes.leaderships.length > 0 && batch.branchPoint === undefined;
     const leaderships = looksBack ? base.lanes.leaderships : batch.frame.leaderships;
     const newLanes = appendLanes(base.lanes, { ...batch, events: selectMarkerEvents(base, batch), leaderships });
     const feed = appendToFeed(base, batch);
     const { conflict } = batch.frame;
     const lanes = conflict === undefined ? newLanes : addConflictMarks(newLanes, conflict, feed.feed);
-    const isSearchUndone = batch.cut !== undefined && batch.cut.at < (before.comparison?.at ?? 0);
+    const isSearchUndone = batch.branchPoint !== undefined && batch.branchPoint.at < (before.comparison?.at ?? 0);
     const reset = isNewRun ? resetUiForNewRun(before, batch.frame) : {};
     const frameState = extractFrameState({ ...before, ...reset }, batch.frame);
     store.patchState({
@@ -363,7 +364,7 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
       ...frameState,
       outages: keepIfEqual(before.outages, collectOutages(batch, frameState.allShards !== undefined)),
       ...feed,
-      furthest: updatePeaks(previous, base.lanes, batch),
+      peaks: updatePeaks(previous, base.lanes, batch),
       lanes,
       lanesVersion: lanes !== before.lanes ? before.lanesVersion + 1 : before.lanesVersion,
     });

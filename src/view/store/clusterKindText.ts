@@ -14,7 +14,7 @@ export interface ClusterKindText {
   /** The replica that receives a write. */
   readonly writesAt: string;
   /** Texts for a replica that refuses writes but continues otherwise. */
-  readonly refusing: {
+  readonly refusal: {
     readonly order: string;
     readonly state: string;
     readonly stillDoes: string;
@@ -24,7 +24,7 @@ export interface ClusterKindText {
   /** The legend entry for the badge on a shard's replica. */
   readonly copySign: { readonly sign: "leads" | undefined; readonly words: string };
   /** A sentence about how many replicas may fail. */
-  readonly survives: (cluster: ClusterConfig) => string;
+  readonly describeTolerance: (cluster: ClusterConfig) => string;
   /** Explanations of exported series: the lag of a replica, the length of its queue, and the entries that it lacks. */
   readonly series: { readonly lag: string; readonly queue: string; readonly entries: string };
 }
@@ -45,14 +45,14 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
     name: "a cluster with a leader",
     firstFault: "Kill the leader (K)",
     writesAt: "the leader",
-    refusing: {
+    refusal: {
       order: "Reject writes",
       state: "Rejects replicated writes",
       stillDoes: "votes",
     },
     retry: { label: "Retry with the same request id", warning: undefined },
     copySign: { sign: "leads", words: "leads its shard" },
-    survives: describeFaultTolerance,
+    describeTolerance: describeFaultTolerance,
     series: {
       lag: "Age of the oldest entry in the leader's log that this replica has not applied.",
       queue: "Entries in the leader's log that this replica has not acknowledged.",
@@ -63,7 +63,7 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
     name: "a leaderless cluster",
     firstFault: "Partition the network (P)",
     writesAt: "a replica in the first region",
-    refusing: {
+    refusal: {
       order: "Reject writes",
       state: "Rejects writes",
       stillDoes: "answers",
@@ -74,7 +74,7 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
         "Without a leader, replicas cannot tell a retry from a new write. The retry gets a new timestamp and overwrites anything written since.",
     },
     copySign: { sign: undefined, words: "number: items on a replica" },
-    survives: ({ metadata }) =>
+    describeTolerance: ({ metadata }) =>
       metadata
         ? `Whatever W is, writes need a majority of the ${metadata.voters ? "voters" : "machines"}, which elects the metadata's leader.`
         : "There is no leader. W and R determine how many replicas may fail.",
@@ -88,7 +88,7 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
 
 const CONTROLLER_TEXT: ClusterKindText = {
   ...CLUSTER_KIND_TEXT.led,
-  refusing: { ...CLUSTER_KIND_TEXT.led.refusing, stillDoes: "pings the controller" },
+  refusal: { ...CLUSTER_KIND_TEXT.led.refusal, stillDoes: "pings the controller" },
 };
 
 export function selectClusterKindText(state: Partial<Pick<RunState, "config">>): ClusterKindText {

@@ -49,24 +49,24 @@ export function findCandidates(replicas: readonly ReplicaSummary[]): readonly Re
 }
 
 /** The state that determines which replicas can communicate. Both the store and a frame satisfy this type. */
-export interface ConnectivityState extends Pick<RunState, "cuts"> {
+export interface ConnectivityState extends Pick<RunState, "disconnectedLinks"> {
   readonly replicas: readonly Pick<ReplicaSummary, "replicaId" | "alive">[];
 }
 
 /** True when the link between `a` and `b` carries messages both ways. */
-export function isConnected(links: RunState["cuts"], a: Address, b: Address): boolean {
+export function isConnected(links: RunState["disconnectedLinks"], a: Address, b: Address): boolean {
   return !links.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 
 /** A client without a region of its own belongs to the region of the replica that it uses. */
 export function isClientInRegion(client: ClientSummary, { name, replicas }: Region): boolean {
-  return client.region === undefined ? replicas.includes(client.home) : client.region === name;
+  return client.region === undefined ? replicas.includes(client.homeReplica) : client.region === name;
 }
 
 /** Live replicas that can exchange messages with `from`, including `from` itself. */
 export function reachableFrom(facts: ConnectivityState, from: ReplicaId): readonly ReplicaId[] {
   return facts.replicas
-    .filter(({ replicaId, alive }) => alive && isConnected(facts.cuts, from, replicaId))
+    .filter(({ replicaId, alive }) => alive && isConnected(facts.disconnectedLinks, from, replicaId))
     .map(({ replicaId }) => replicaId);
 }
 

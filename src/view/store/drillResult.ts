@@ -79,10 +79,10 @@ export function selectDrillResult({ scenario, undoRuns }: RunWithHistory): Drill
 
 /** The wrong answer, while the run stands at its time. */
 export function selectShownWrongAnswer(
-  state: RunWithHistory & Pick<RunState, "virtualNow" | "playing">,
+  state: RunWithHistory & Pick<RunState, "virtualNow" | "isPlaying">,
 ): WrongAnswer | undefined {
   const wrongAnswer = selectDrillResult(state)?.wrongAnswer;
-  return !state.playing && state.virtualNow === wrongAnswer?.at ? wrongAnswer : undefined;
+  return !state.isPlaying && state.virtualNow === wrongAnswer?.at ? wrongAnswer : undefined;
 }
 
 /** The failed requests as the drill counts them; undefined unless its result applies. */

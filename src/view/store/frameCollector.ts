@@ -21,8 +21,8 @@ export function isBeforeBranch(branchStart: BranchStart, { sequence }: ClusterEv
 }
 
 /** Where the branch starts in the history of one shard. */
-export function getBranchStart({ at, facts }: BranchPoint, shard: number): BranchStart {
-  return { at, sequence: (facts[shard] ?? 0) + OBSERVER_SEQUENCE_STEP };
+export function getBranchStart({ at, sharedSequences }: BranchPoint, shard: number): BranchStart {
+  return { at, sequence: (sharedSequences[shard] ?? 0) + OBSERVER_SEQUENCE_STEP };
 }
 
 /** The newest frame, and the events and samples of all frames since the last update of the store. */
@@ -34,7 +34,7 @@ export interface FrameBatch {
   readonly recalls: readonly RecallSample[];
   readonly writes: readonly WriteSample[];
   /** The beginning of a new branch since the last update; the earliest one if there were several. */
-  readonly cut: BranchPoint | undefined;
+  readonly branchPoint: BranchPoint | undefined;
 }
 
 /** Limit of events that wait for an update of the store. Beyond it, the oldest are dropped and counted. */
@@ -53,10 +53,10 @@ export class FrameCollector {
   /** Adds one frame. Content that was collected from another run or branch is dropped. */
   add(frame: Frame): void {
     const before = this.#position;
-    const { branch, since } = frame.travelled;
+    const { branch, branchPoint } = frame.extent;
     this.#position = { runId: frame.runId, branch };
     if (before?.runId !== frame.runId) this.#clear();
-    else if (before.branch !== branch && since !== undefined) this.#branch(since, getShownShard(frame));
+    else if (before.branch !== branch && branchPoint !== undefined) this.#branch(branchPoint, getShownShard(frame));
     this.#frame = frame;
     for (const event of frame.events) this.#events.push(event);
     for (const sample of frame.lanes) this.#lanes.push(sample);
@@ -80,7 +80,7 @@ export class FrameCollector {
       lanes: this.#lanes,
       recalls: this.#recalls,
       writes: this.#writes,
-      cut: this.#branchPoint,
+      branchPoint: this.#branchPoint,
     };
     this.#frame = undefined;
     this.#clear();

@@ -18,7 +18,7 @@ export class FrameSource {
   }
 
   /** The latest frame of the open run itself, which a preview does not replace. */
-  get own(): Frame | undefined {
+  get realFrame(): Frame | undefined {
     return this.#realFrame;
   }
 

@@ -9,7 +9,7 @@ export const runActions = {
     if (failure !== undefined) return state;
     return {
       failure: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
-      playing: false,
+      isPlaying: false,
     };
   },
   /** Changes no field, but the new state object makes the components select their story again. */

@@ -47,11 +47,11 @@ export interface ReplicaSummary {
   readonly replicaId: ReplicaId;
   readonly alive: boolean;
   /**
-   * The replica's membership status. `goesBy` is the membership as this replica knows it. Both are undefined before the
-   * first membership request.
+   * The replica's membership status. `knownMembers` is the membership as this replica knows it. Both are undefined
+   * before the first membership request.
    */
   readonly membership?: Membership | undefined;
-  readonly goesBy?: Members | undefined;
+  readonly knownMembers?: Members | undefined;
   readonly role: Role;
   /** The term that the replica itself is in. It determines the colour. */
   readonly term: Term;
@@ -67,7 +67,7 @@ export interface ReplicaSummary {
   /** Faults of the machine on which the replica runs. */
   readonly conditions: FaultConditions;
   /** True when the log of this replica is damaged. It then neither answers nor votes. */
-  readonly quarantined: boolean;
+  readonly isQuarantined: boolean;
   /** The replica to which this leader is transferring its leadership. */
   readonly handsOverTo?: ReplicaId | undefined;
   readonly takeover?: Takeover | undefined;
@@ -87,18 +87,18 @@ export interface ReplicaSummary {
   /**
    * Hinted handoff: how many writes this replica holds for each replica that has not confirmed them. Leaderless only.
    */
-  readonly keeps: LeaderlessFrame["hints"];
+  readonly hints: LeaderlessFrame["hints"];
 }
 
 export interface ClientSummary {
   readonly clientId: ClientId;
   /** The replica beside which the client is drawn, and which it asks first. */
-  readonly home: ReplicaId;
+  readonly homeReplica: ReplicaId;
   readonly region?: string;
   /** The replica to which the client sends its writes, if it is down or unreachable; undefined when writes arrive. */
   readonly strandedAt: ReplicaId | undefined;
   /** A write by this client that its last answer did not contain; undefined when nothing was missing. */
-  readonly missed: MissedWrite | undefined;
+  readonly missedWrite: MissedWrite | undefined;
 }
 
 export type MarkKind =
@@ -134,12 +134,12 @@ export interface LaneMark {
   readonly kind: MarkKind;
   readonly event: ClusterEvent;
   /** Overrides the description derived from the event. */
-  readonly words?: string;
+  readonly description?: string;
   /**
    * Set on cluster-wide marks in a sharded run: the affected shard, if any, and whether the script chose the machine by
    * role.
    */
-  readonly ofStore?: { readonly shard: number | undefined; readonly isAimed: boolean };
+  readonly clusterWide?: { readonly shard: number | undefined; readonly isAimed: boolean };
   /** The label beside the mark. Absent: the usual label for its kind. */
   readonly label?: string;
 }
@@ -147,7 +147,7 @@ export interface LaneMark {
 /** The state of a sharded cluster that spans all shards. */
 export interface ShardOverviewState {
   /** Names of the shards to which the displayed verdicts belong. */
-  readonly worst: readonly string[];
+  readonly worstShards: readonly string[];
   /** The leaders of each shard over time, with the machine on which each of them was. */
   readonly leaders: readonly (readonly (Leadership & { readonly machine: MachineId })[])[];
   readonly marks: readonly LaneMark[];
@@ -189,10 +189,13 @@ export interface RunState {
   /** The settings, with the N, W and R of the current voters. */
   readonly config: RunConfig | undefined;
   /**
-   * Membership and pending requests; undefined before the first request. `atFirst` is the configuration for the initial
-   * replicas. `asSet` holds the configured W and R, from which the values for other voter counts are derived.
+   * Membership and pending requests; undefined before the first request. `initialConfig` is the configuration for the
+   * initial replicas. `configured` holds the configured W and R, from which the values for other voter counts are
+   * derived.
    */
-  readonly group: (MembershipFrame & { readonly atFirst: RunConfig; readonly asSet: ClusterConfig }) | undefined;
+  readonly membership:
+    | (MembershipFrame & { readonly initialConfig: RunConfig; readonly configured: ClusterConfig })
+    | undefined;
   readonly controller: ControllerFrame | undefined;
   readonly metadata: MetadataFrame | undefined;
   readonly counters: Counters | undefined;
@@ -206,31 +209,31 @@ export interface RunState {
   /** In the shard overview, the total of all shards, without holders. */
   readonly stranded: StrandedWrites | undefined;
   /** Counts of good, outdated and missing answers to clients' searches; undefined when they are not counted. */
-  readonly customers: SearchQualityCounts | undefined;
-  readonly furthest: PeakMetrics;
+  readonly searchQuality: SearchQualityCounts | undefined;
+  readonly peaks: PeakMetrics;
   /** The playhead position. */
   readonly virtualNow: Micros;
   /** How far the run has been simulated. Events between the playhead and this time are already known. */
-  readonly travelled: RunExtent;
+  readonly extent: RunExtent;
   readonly runHash: HashText;
-  readonly playing: boolean;
-  /** The chosen playback speed in virtual seconds per real second. `reachedRate` is the average of the last second. */
+  readonly isPlaying: boolean;
+  /** The chosen playback speed in virtual seconds per real second. `actualRate` is the average of the last second. */
   readonly playbackRate: number;
-  readonly reachedRate: number;
+  readonly actualRate: number;
   /** The replicas that are present, including non-voters. Their ids may have gaps. */
   readonly replicas: readonly ReplicaSummary[];
   readonly clients: readonly ClientSummary[];
   /** Groups of the current partition; empty when there is none. */
   readonly groups: readonly (readonly Address[])[];
   readonly partitionedAt: Micros | undefined;
-  readonly cuts: readonly DisconnectedLink[];
-  readonly gameDay: RandomFaultsFrame | undefined;
+  readonly disconnectedLinks: readonly DisconnectedLink[];
+  readonly randomFaults: RandomFaultsFrame | undefined;
   /** The change to a second embedding model, as soon as some client uses it. */
   readonly embedding: EmbeddingFrame | undefined;
   /** An item that was written on both sides of the last partition. */
   readonly conflict: PartitionConflict | undefined;
-  readonly followed: FollowedItem | undefined;
-  readonly stepped: StepOutcome | undefined;
+  readonly followedItem: FollowedItem | undefined;
+  readonly stepOutcome: StepOutcome | undefined;
   readonly receipts: readonly Receipt[];
   readonly searches: readonly UserSearch[];
   /**
@@ -244,11 +247,11 @@ export interface RunState {
   readonly lacksElections: boolean;
   readonly failure: Failure | undefined;
   /** Another run that is being computed and will replace this one. */
-  readonly opening: RunLoadProgress | undefined;
+  readonly loadProgress: RunLoadProgress | undefined;
   /** Set while this state describes a what-if preview instead of the real run. */
   readonly preview: string | undefined;
   /** Search indexes that must be built before the run continues. */
-  readonly indexing: IndexBuildProgress | undefined;
+  readonly indexProgress: IndexBuildProgress | undefined;
   readonly verdicts: readonly Verdict[];
   readonly lanes: LaneSeries;
   readonly lanesVersion: number;
@@ -268,7 +271,7 @@ export function createEmptyRunState(): RunState {
     shardNames: OWN_NAMES,
     allShards: undefined,
     config: undefined,
-    group: undefined,
+    membership: undefined,
     controller: undefined,
     metadata: undefined,
     counters: undefined,
@@ -277,23 +280,23 @@ export function createEmptyRunState(): RunState {
     pendingLosses: 0,
     modes: [],
     stranded: undefined,
-    customers: undefined,
-    furthest: { stale: 0, empty: 0, failedWrites: 0, lag: 0 },
+    searchQuality: undefined,
+    peaks: { stale: 0, empty: 0, failedWrites: 0, lag: 0 },
     virtualNow: ZERO,
-    travelled: { end: ZERO, fact: 0, branch: 0 },
+    extent: { end: ZERO, lastSequence: 0, branch: 0 },
     runHash: "",
-    playing: false,
+    isPlaying: false,
     playbackRate: 1,
-    reachedRate: 0,
+    actualRate: 0,
     replicas: [],
     clients: [],
     groups: [],
     partitionedAt: undefined,
-    cuts: [],
-    gameDay: undefined,
+    disconnectedLinks: [],
+    randomFaults: undefined,
     embedding: undefined,
-    followed: undefined,
-    stepped: undefined,
+    followedItem: undefined,
+    stepOutcome: undefined,
     conflict: undefined,
     receipts: [],
     searches: [],
@@ -301,9 +304,9 @@ export function createEmptyRunState(): RunState {
     feedOmitted: 0,
     lacksElections: false,
     failure: undefined,
-    opening: undefined,
+    loadProgress: undefined,
     preview: undefined,
-    indexing: undefined,
+    indexProgress: undefined,
     verdicts: [],
     lanes: { samples: [], recalls: [], writes: [], leaderships: [], marks: [] },
     lanesVersion: 0,

@@ -2,7 +2,7 @@
  * The in-page part of the Comlink benchmark, which runs a session in real workers at full speed. Served by Vite's dev
  * server.
  */
-import { after, type Micros, seconds } from "../../../src/base/units.ts";
+import { addTime, type Micros, seconds } from "../../../src/base/units.ts";
 import { openSession } from "../../../src/host/openSession.ts";
 import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { fiveReplicaConfig, type Throughput, WARM_UP } from "../comlinkWorkload.ts";
@@ -14,7 +14,7 @@ async function measureSteps(virtualSeconds: number, lookahead: boolean): Promise
   try {
     await session.pause();
     const before = (await session.pull()).counters.eventsProcessed;
-    const until: Micros = after(WARM_UP, seconds(virtualSeconds));
+    const until: Micros = addTime(WARM_UP, seconds(virtualSeconds));
     const start = performance.now();
     await session.runTo(until);
     const wallSeconds = (performance.now() - start) / 1_000;

@@ -1,5 +1,5 @@
 /** Measures search throughput with the same code in Node and in a browser worker. */
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { compileSimdKernel } from "../../../src/host/kernel.ts";
 import type { Item } from "../../../src/model/protocol/item.ts";
 import { type KernelFactory, scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
@@ -91,7 +91,7 @@ function contents({ rows, dimension }: SearchBenchmarkSpec): Contents {
 
 /** The comparison is meaningful only if both implementations return the same results. */
 function assertSameResults({ tutorialItems, queries, tutorialQueries }: Contents, matrix: ItemMatrix): void {
-  const [query, tutorialQuery] = [present(queries[0], "a query"), present(tutorialQueries[0], "a query")];
+  const [query, tutorialQuery] = [assertDefined(queries[0], "a query"), assertDefined(tutorialQueries[0], "a query")];
   const ours = matrix.nearest(query.embedding, K).map(({ item }) => item.id);
   const theirs = naiveSearch(tutorialItems, tutorialQuery, K).map(({ id }) => id);
   if (ours.join() !== theirs.join()) throw new Error(`found ${ours.join()}, the tutorial's search ${theirs.join()}`);
@@ -104,7 +104,7 @@ function measureBytesRead(matrix: ItemMatrix, { queries }: Contents, stride: num
   let scored = 0;
   for (const { embedding } of queries) {
     matrix.nearest(embedding, K);
-    scored += matrix.scored / queries.length;
+    scored += matrix.scoredCount / queries.length;
   }
   // Each quantized row has 8 bytes of metadata.
   const passed = scored < rows ? rows * (stride + 8) : 0;
@@ -114,14 +114,14 @@ function measureBytesRead(matrix: ItemMatrix, { queries }: Contents, stride: num
 /** Interleaves the implementations, so that background load affects them equally. */
 export function measureSearch(order: SearchBenchmarkSpec): readonly SearchThroughput[] {
   const all = contents(order);
-  const simdKernel: KernelFactory = present(compileSimdKernel(), "an engine with SIMD");
+  const simdKernel: KernelFactory = assertDefined(compileSimdKernel(), "an engine with SIMD");
   const [simd, scalar] = [new ItemMatrix(simdKernel(), all.items), new ItemMatrix(scalarKernel(), all.items)];
   const plain = new ItemMatrix(simdKernel(), all.items, Number.POSITIVE_INFINITY);
   assertSameResults(all, simd);
   const search = (matrix: ItemMatrix) => (turn: number) =>
-    matrix.nearest(present(all.queries[turn % QUERIES], "a query").embedding, K);
+    matrix.nearest(assertDefined(all.queries[turn % QUERIES], "a query").embedding, K);
   const tutorial = (turn: number) =>
-    naiveSearch(all.tutorialItems, present(all.tutorialQueries[turn % QUERIES], "a query"), K);
+    naiveSearch(all.tutorialItems, assertDefined(all.tutorialQueries[turn % QUERIES], "a query"), K);
   const { scored, bytes } = measureBytesRead(simd, all, Math.ceil(order.dimension / 16) * 16, order.rows);
   const read = createMemoryReader(order.reader, Math.ceil(bytes / 64) * 64);
   const run = (): SearchThroughput => {

@@ -1,6 +1,6 @@
 // Simulates 300 phones, the server and the presenter's tally over a lossy network.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { nextBelow, nextChance, rngStream } from "../../../src/base/rng.ts";
 import { ClassServerState, type Phone } from "../../../src/cli/classroom/classServerState.ts";
 import type { AskedQuestion, Ballot, PhoneAnswer } from "../../../src/data/classroom/classMessages.ts";
@@ -144,11 +144,11 @@ describe.each(Array.from({ length: caseCount(50, 2) }, (_, at) => at + 1))("a cl
     for (const student of hall.people) {
       hall.wake(student);
       const { counts, voter } = student;
-      const { answers, foot } = buildVoterScreen(voter);
+      const { answers, footer } = buildVoterScreen(voter);
       expect(answers.findIndex(({ isChosen }) => isChosen)).toBe(counts.second ?? counts.first ?? -1);
-      const pressed = voter.pressed?.answer;
+      const pressed = voter.lastAnswer?.answer;
       const isLate = pressed !== undefined && getBallotAnswer(counts, pressed.vote) !== pressed.place;
-      expect(foot.includes("too late")).toBe(isLate);
+      expect(footer.includes("too late")).toBe(isLate);
       late += Number(isLate);
     }
     expect(late).toBeGreaterThan(0);
@@ -202,10 +202,10 @@ describe("a phone", () => {
   });
 
   it("does not report an accepted answer as late after sleeping", () => {
-    const pressed = selectAnswer(applyVoteEvent({ ...createVoterState(undefined), line: "open" }, asks(null)), 2);
-    const taken = markAnswerAccepted(pressed, present(getUnsentAnswer(pressed), "an answer"));
+    const pressed = selectAnswer(applyVoteEvent({ ...createVoterState(undefined), connection: "open" }, asks(null)), 2);
+    const taken = markAnswerAccepted(pressed, assertDefined(getUnsentAnswer(pressed), "an answer"));
     const isLate = (voter: VoterState) =>
-      buildVoterScreen(applyVoteEvent(voter, asks(null, null))).foot.includes("too late");
+      buildVoterScreen(applyVoteEvent(voter, asks(null, null))).footer.includes("too late");
     expect([pressed, taken, selectAnswer(taken, 1)].map(isLate)).toEqual([true, false, true]);
     // A restarted server has lost the answer.
     expect(isLate(applyVoteEvent(taken, asks(null)))).toBe(true);

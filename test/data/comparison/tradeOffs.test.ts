@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import {
   CONCERNS,
   type ComparedCase,
-  type Figures,
+  type ComparisonFigures,
   MEASURES,
 } from "../../../src/data/comparison/comparisonConcerns.ts";
 import { concludeComparison, formatFindings } from "../../../src/data/comparison/comparisonSummary.ts";
@@ -33,7 +33,7 @@ describe("the rule", () => {
   /** Every measure is 0 or far above its tolerance, so that plain comparisons can check the rule. */
   const anyFigures = fc
     .dictionary(fc.constantFrom(...keys), fc.constantFrom(1e5, 1e7), { maxKeys: 2 })
-    .map((some): Figures => ({ ...CALM, ...Object.fromEntries(keys.map((key) => [key, some[key] ?? 0])) }));
+    .map((some): ComparisonFigures => ({ ...CALM, ...Object.fromEntries(keys.map((key) => [key, some[key] ?? 0])) }));
   const singleRuns = fc.array(anyFigures, { minLength: 2, maxLength: 6 }).map(buildCases);
   /** Eleven equal seeds and an outlier, which a sign test alone would overlook. */
   const anySeeds = fc.tuple(anyFigures, anyFigures).map(([usual, outlier]) => ({
@@ -41,7 +41,7 @@ describe("the rule", () => {
     seeds: [outlier, ...Array.from({ length: 11 }, () => usual)],
   }));
   const anyCases = fc.oneof(singleRuns, fc.array(anySeeds, { minLength: 2, maxLength: 4 }).map(buildCases));
-  const isNoWorse = (one: Figures, cases: readonly Figures[], factor = 1) =>
+  const isNoWorse = (one: ComparisonFigures, cases: readonly ComparisonFigures[], factor = 1) =>
     keys.every((key) => cases.every((other) => factor * (one[key] ?? 0) <= (other[key] ?? 0)));
 
   it("names exactly the single runs that are no worse on any measure, unless all are equal", () => {

@@ -1,6 +1,6 @@
 import { rgb } from "d3";
 import { describe, expect, it } from "vitest";
-import { assert, present } from "../../../src/base/assert.ts";
+import { assert, assertDefined } from "../../../src/base/assert.ts";
 import { type ColourPayload, embedColour, parseColour } from "../../../src/data/datasets/colours.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { type Oklab, oklabDistance, rgbToOklab } from "../../../src/data/embeddings/oklab.ts";
@@ -21,7 +21,7 @@ function oklabOf(hex: string): Oklab {
 }
 
 const named = items.map(({ id, drafts }) => {
-  const draft = present(drafts[0], id);
+  const draft = assertDefined(drafts[0], id);
   return { id, hex: payloadOf(draft).hex, vector: draft.embedding, oklab: oklabOf(payloadOf(draft).hex) };
 });
 
@@ -50,7 +50,7 @@ describe("colours: the dataset", () => {
       expect(new Set(hexes).size, id).toBe(3);
       const [original, ...shades] = hexes.map(oklabOf);
       for (const shade of shades) {
-        const distance = oklabDistance(present(original, id), shade);
+        const distance = oklabDistance(assertDefined(original, id), shade);
         expect(distance, id).toBeGreaterThanOrEqual(0.01);
         expect(distance, id).toBeLessThan(0.21);
       }
@@ -93,7 +93,7 @@ describe("colours: similarity", () => {
   });
 
   it("returns colours that look like tomato for the query tomato", () => {
-    const tomato = present(
+    const tomato = assertDefined(
       named.find(({ id }) => id === "tomato"),
       "tomato",
     );

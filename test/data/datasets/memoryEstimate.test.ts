@@ -8,7 +8,7 @@ import {
   estimateMemoryBytes,
 } from "../../../src/data/datasets/memoryEstimate.ts";
 import type { ImportedDataset } from "../../../src/model/protocol/dataset.ts";
-import { advanceGraph } from "../../../src/model/vector/hnswCache.ts";
+import { extendGraph } from "../../../src/model/vector/hnswCache.ts";
 import { createJournal } from "../../../src/model/vector/hnswInsertionLog.ts";
 import { caseCount } from "../../support/cases.ts";
 import { clusteredItems } from "../../support/clusteredVectors.ts";
@@ -26,7 +26,7 @@ describe("the memory estimate", () => {
     ];
     for (const [rows, dimension, m] of weighed.slice(0, caseCount(3, 1))) {
       const journal = createJournal(clusteredItems(rows, dimension, rows), rngStream(1, 1));
-      const graph = advanceGraph(journal, { m, efConstruction: 2 * m }, Number.POSITIVE_INFINITY);
+      const graph = extendGraph(journal, { m, efConstruction: 2 * m }, Number.POSITIVE_INFINITY);
       const share = (graph?.bytes ?? 0) / (estimateIndexBytes(rows, dimension, 1, { m, replicas: "all" }) / 2);
       expect(share, `${rows} of ${dimension}, M ${m}`).toBeGreaterThan(0.7);
       expect(share, `${rows} of ${dimension}, M ${m}`).toBeLessThan(1.4);

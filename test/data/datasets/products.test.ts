@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { assert, present } from "../../../src/base/assert.ts";
+import { assert, assertDefined } from "../../../src/base/assert.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { embedProduct, embedQuery } from "../../../src/data/datasets/embedQuery.ts";
 import type { ProductPayload } from "../../../src/data/datasets/products.ts";
@@ -8,7 +8,7 @@ import { cosine } from "../../support/cosine.ts";
 import { euclideanNorm, rankedIds } from "../bruteForceSearch.ts";
 
 const { items, dimension, initialCount } = datasetByName("products");
-const originals = items.map(({ id, drafts }) => ({ id, draft: present(drafts[0], `the first draft of ${id}`) }));
+const originals = items.map(({ id, drafts }) => ({ id, draft: assertDefined(drafts[0], `the first draft of ${id}`) }));
 
 function payloadOf(draft: ItemVariant): ProductPayload {
   assert(draft.payload.kind === "product", "products hold products");
@@ -25,7 +25,7 @@ function found(query: string, k: number): string[] {
   );
   const byId = new Map(originals.map(({ id, draft }) => [id, payloadOf(draft)]));
   return order.slice(0, k).map((id) => {
-    const { name, category } = present(byId.get(id), id);
+    const { name, category } = assertDefined(byId.get(id), id);
     return `${name} / ${category}`;
   });
 }
@@ -88,7 +88,7 @@ describe("products: drafts", () => {
     for (const { id, drafts } of items) {
       const [original, ...others] = drafts;
       for (const other of others) {
-        const moved = cosine(present(original, id).embedding, other.embedding);
+        const moved = cosine(assertDefined(original, id).embedding, other.embedding);
         expect(moved, id).toBeGreaterThan(0.8);
         expect(moved, id).toBeLessThan(0.995);
       }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { embedText, embedWeighted, lexicalDimension, tokenize } from "../../../src/data/embeddings/lexicalEmbedder.ts";
 import { cosine } from "../../support/cosine.ts";
 import { euclideanNorm } from "../bruteForceSearch.ts";
 
 function vectorOf(text: string): Float32Array {
   const embedded = embedText(text);
-  return present(embedded.ok ? embedded.vector : undefined, `the vector of "${text}"`);
+  return assertDefined(embedded.ok ? embedded.vector : undefined, `the vector of "${text}"`);
 }
 
 function similarity(one: string, other: string): number {

@@ -26,7 +26,7 @@ function read(name: string, content: Content, options: Options = {}): ReturnType
 async function readAsTexts(name: string, content: Content, options: Options = {}): Promise<TextFile> {
   const result = await read(name, content, options);
   if ("textFile" in result) return result.textFile;
-  throw new Error(result.ok ? result.taken : result.problem.message);
+  throw new Error(result.ok ? result.columnSummary : result.problem.message);
 }
 
 async function readProblem(name: string, content: Content, options: Options = {}): Promise<ReadProblem | undefined> {
@@ -244,7 +244,7 @@ describe("layouts", () => {
 
 describe("options", () => {
   it("finds text columns by name or number, and prefers an exact name", async () => {
-    expect((await readAsTexts("a.csv", FAQ, { textColumn: "3+question" })).taken).toBe(
+    expect((await readAsTexts("a.csv", FAQ, { textColumn: "3+question" })).columnSummary).toBe(
       'Ids: "id". Embedded texts: "answer" and "question".',
     );
     const content = "title,body,title+body\nant,bee,cat\n";

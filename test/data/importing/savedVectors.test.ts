@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { digestOfTable } from "../../../src/data/datasets/digests.ts";
 import type { LoadedTable } from "../../../src/data/datasets/loadedDatasets.ts";
 import { tryNormalize } from "../../../src/data/embeddings/embedding.ts";
 import { readDataFile } from "../../../src/data/importing/dataFile.ts";
-import { choicesIn } from "../../../src/data/importing/fileChoices.ts";
+import { pickFileChoices } from "../../../src/data/importing/fileChoices.ts";
 import { nameSavedFile, saveWithVectors } from "../../../src/data/importing/savedVectors.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { lexicalEmbedder } from "../../../src/data/texts/textEmbedder.ts";
@@ -26,11 +26,11 @@ async function save(table: LoadedTable, edit = (text: string): string => text): 
 }
 
 async function expectRoundTrip(table: LoadedTable, edit?: (text: string) => string): Promise<void> {
-  const read = await readDataFile("renamed.txt", await save(table, edit), choicesIn(table.data));
+  const read = await readDataFile("renamed.txt", await save(table, edit), pickFileChoices(table.data));
   if (!read.ok) throw new Error(read.problem.message);
   expect(read.table).toMatchObject({ ids: table.ids, texts: table.texts, data: { digest: table.data.digest } });
   expect(Buffer.from(read.table.vectors.buffer).equals(Buffer.from(table.vectors.buffer))).toBe(true);
-  expect(choicesIn(read.table.data)).toEqual({ queryEmbedder: table.data.embedder });
+  expect(pickFileChoices(read.table.data)).toEqual({ queryEmbedder: table.data.embedder });
 }
 
 describe("a file saved with vectors", () => {
@@ -40,7 +40,9 @@ describe("a file saved with vectors", () => {
     const row = fc.record({ id: anyText.filter((id) => id !== ""), text: anyText, values });
     await fc.assert(
       fc.asyncProperty(fc.uniqueArray(row, { minLength: 1, selector: ({ id }) => id }), (rows) => {
-        const vectors = Float32Array.from(rows.flatMap((one) => [...present(tryNormalize(one.values), "a vector")]));
+        const vectors = Float32Array.from(
+          rows.flatMap((one) => [...assertDefined(tryNormalize(one.values), "a vector")]),
+        );
         const content = { ids: rows.map(({ id }) => id), texts: rows.map(({ text }) => text), vectors };
         const data = { ...source, digest: digestOfTable(content, 3), rows: rows.length, dimension: 3 };
         return expectRoundTrip({ data, ...content });

@@ -15,12 +15,12 @@ function reopenAsLegacy(inputs: RunInputs, lesson: string | undefined, modelVers
   const released = { ...clearScriptMarks(inputs), modelVersion };
   const content: RunContent = {
     inputs: released,
-    place: { at: seconds(5), events: undefined, hash: undefined },
+    moment: { at: seconds(5), events: undefined, hash: undefined },
     speed: 1,
-    playing: false,
+    isPlaying: false,
     lesson,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [{ name: "Other", inputs: released, at: seconds(5) }],
   };

@@ -19,12 +19,12 @@ import { anyInputs } from "../../support/runArbitraries.ts";
 function contentOf(inputs: RunInputs, parts: Partial<RunContent> = {}): RunContent {
   return {
     inputs,
-    place: { at: seconds(12), events: 4_321, hash: "0123456789abcdef" },
+    moment: { at: seconds(12), events: 4_321, hash: "0123456789abcdef" },
     speed: 0.05,
-    playing: false,
+    isPlaying: false,
     lesson: undefined,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
     ...parts,
@@ -56,12 +56,12 @@ const anyContent = fc
   .map(({ inputs, other, at, events, speed, playing, name, kept }) => {
     const shared = [...inputs.commands.slice(0, kept), { at: seconds(700), command: { kind: "heal" } as const }];
     return contentOf(inputs, {
-      place: { at, events, hash: "00ff00ff00ff00ff" },
+      moment: { at, events, hash: "00ff00ff00ff00ff" },
       speed,
-      playing,
+      isPlaying: playing,
       lesson: "two-am",
       panel: "events",
-      picture: "both",
+      view: "both",
       neighbours: 50,
       branch: name,
       branches: [
@@ -103,7 +103,7 @@ describe("a link", () => {
   });
 
   it("carries a three-minute lesson of twenty actions in at most 2 KB", () => {
-    const content = contentOf(lessonRun(), { place: { at: seconds(180), events: 91_234, hash: "7f3ac21e00d1b52a" } });
+    const content = contentOf(lessonRun(), { moment: { at: seconds(180), events: 91_234, hash: "7f3ac21e00d1b52a" } });
     const address = `https://example.org/replicascope/#${linkFragment(content)}`;
     expect(content.inputs.commands).toHaveLength(20);
     expect(address.length).toBeLessThanOrEqual(2_048);
@@ -114,8 +114,8 @@ describe("a link", () => {
     const dataset = datasetByName("products");
     const at = seconds(caseCount(45, 15));
     const hash = hashText(replay(inputs, dataset, at).state.hash);
-    const there = opened(readLink(linkFragment(contentOf(inputs, { place: { at, events: undefined, hash } }))));
-    expect(hashText(replay(there.inputs, dataset, there.place.at).state.hash)).toBe(there.place.hash);
+    const there = opened(readLink(linkFragment(contentOf(inputs, { moment: { at, events: undefined, hash } }))));
+    expect(hashText(replay(there.inputs, dataset, there.moment.at).state.hash)).toBe(there.moment.hash);
   });
 });
 

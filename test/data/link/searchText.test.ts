@@ -33,9 +33,9 @@ function searching(config: RunConfig, text: string, hasWords = true): RunInputs 
 }
 
 function linkOf(inputs: RunInputs): string {
-  const place = { at: seconds(2), events: undefined, hash: undefined };
-  const unset = { lesson: undefined, panel: undefined, picture: undefined, branch: undefined };
-  return linkFragment({ inputs, place, speed: 1, playing: false, branches: [], ...unset });
+  const moment = { at: seconds(2), events: undefined, hash: undefined };
+  const unset = { lesson: undefined, panel: undefined, view: undefined, branch: undefined };
+  return linkFragment({ inputs, moment, speed: 1, isPlaying: false, branches: [], ...unset });
 }
 
 describe("search text", () => {
@@ -63,7 +63,7 @@ describe("search text", () => {
     const [named, bare] = [true, false].map((hasWords) => {
       const run = begin();
       const inputs = searching(defaultRun(1), "warm hat", hasWords);
-      for (const timed of inputs.commands) run.take(timed);
+      for (const timed of inputs.commands) run.applyCommand(timed);
       run.runUntil(seconds(1));
       return [run.hash(), inputsDigest(inputs)];
     });

@@ -7,7 +7,7 @@ import { type Columns, tableWriters, vectors, words } from "./tableWriters.ts";
 
 async function read({ name, bytes }: TestFile, choices: VectorReadOptions = {}) {
   const found = await readVectors(name, bytes, choices);
-  if (!found.ok) return { problem: found.problem.message, taken: found.problem.taken };
+  if (!found.ok) return { problem: found.problem.message, taken: found.problem.columnSummary };
   const { ids, texts, norms, dimension } = found.table;
   const numbers = Array.from(found.table.vectors, (value, at) => value * (norms[Math.floor(at / dimension)] ?? 0));
   return { ids, texts, numbers: numbers.map((value) => Math.round(value * 1e4) / 1e4), notes: found.notes };

@@ -396,7 +396,7 @@ describe("when the vector field is ambiguous, the reader", () => {
     expect(await readValue(rows)).toMatchObject({
       ok: true,
       table: { ids: ["a", "c"] },
-      taken: 'Ids: "key". Texts: none. Vectors: "minilm".',
+      columnSummary: 'Ids: "key". Texts: none. Vectors: "minilm".',
       notes: ["1 row without a vector is left out: row 2."],
     });
   });

@@ -67,9 +67,9 @@ describe("a column of hashes", () => {
     const hashesOnly = Object.entries(notes).map(([id, { vec, meta }]) => ({ id, vec, text: meta.hash }));
     const saved = await readDataFile("a.json", bytesOf(hashesOnly), {});
     if (!saved.ok) throw new Error(saved.problem.message);
-    const wanted = saved.table.data.digest;
-    expect(await readDataFile("a.json", bytesOf(notes), { wanted })).toMatchObject({
-      table: { data: { digest: wanted } },
+    const expectedDigest = saved.table.data.digest;
+    expect(await readDataFile("a.json", bytesOf(notes), { expectedDigest })).toMatchObject({
+      table: { data: { digest: expectedDigest } },
     });
   });
 });

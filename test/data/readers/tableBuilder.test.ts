@@ -14,7 +14,7 @@ type Given = Pick<Row, "id" | "values">;
 
 function taken(rows: readonly Given[], choices: VectorReadOptions = {}, source?: IdSource) {
   const builder = new TableBuilder(choices);
-  for (const [at, row] of rows.entries()) builder.add({ place: `Row ${at + 1}`, ...row });
+  for (const [at, row] of rows.entries()) builder.add({ location: `Row ${at + 1}`, ...row });
   const read = builder.finish(source);
   const { ids, vectors, norms, dimension } = read.table;
   const values = ids.map((_, row) => [...vectors.slice(row * dimension, (row + 1) * dimension)]);
@@ -109,9 +109,9 @@ describe("more rows than fit", () => {
     const fits = rowsThatFit(values.length);
     let looked = 0;
     for (let row = 0; row < 3 * fits + 1; row += 1) {
-      if (table.passesOver()) continue;
+      if (table.skipsNextRow()) continue;
       looked += 1;
-      table.add({ place: `Row ${row + 1}`, values });
+      table.add({ location: `Row ${row + 1}`, values });
     }
     expect(looked).toBe(fits);
     expect(problemOf(() => table.finish())).toEqual({

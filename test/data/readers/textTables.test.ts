@@ -16,7 +16,7 @@ async function read(text: string | Uint8Array, choices: VectorReadOptions = {}, 
       Number((value * (norms[row] ?? 0)).toFixed(4)),
     ),
   );
-  return { ids, rows, notes: found.notes ?? [], taken: found.taken };
+  return { ids, rows, notes: found.notes ?? [], columnSummary: found.columnSummary };
 }
 
 const rows = [
@@ -130,7 +130,7 @@ describe("ids", () => {
   it("are reported as guessed or absent when the first column holds integers", async () => {
     expect(await read("7,0.5,1\n9,1,0.5\n")).toMatchObject({
       ids: ["7", "9"],
-      taken: "Ids: column 1. Texts: none. Vectors: column 2 to column 3.",
+      columnSummary: "Ids: column 1. Texts: none. Vectors: column 2 to column 3.",
     });
     expect(await read("age,height,weight\n31,1.82,75.5\n47,1.68,61\n")).toMatchObject({
       ids: ["0", "1"],

@@ -68,7 +68,7 @@ describe("a tool's output", () => {
     const read = await readVectors(name, bytes);
     if (!read.ok) throw new Error(read.problem.message);
     const [ids, texts, numbers] = taken[tool] ?? [];
-    expect(read.taken).toBe(`Ids: ${ids}. Texts: ${texts}. Vectors: ${numbers}.`);
+    expect(read.columnSummary).toBe(`Ids: ${ids}. Texts: ${texts}. Vectors: ${numbers}.`);
     const { vectors, norms, dimension } = read.table;
     expect([norms.length, dimension]).toEqual([toolRows.length, 6]);
     for (const { at, vector } of toolRows) {

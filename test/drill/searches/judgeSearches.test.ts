@@ -22,7 +22,7 @@ const CONDITIONS: SearchConditions = {
 
 function write(version: string, sent: number, acknowledged: number | null, isLost = false): WriteRecord {
   const acknowledgedAt = acknowledged === null ? null : seconds(acknowledged);
-  return { version, deletes: version === "delete", sentAt: seconds(sent), acknowledgedAt, isLost };
+  return { version, isDelete: version === "delete", sentAt: seconds(sent), acknowledgedAt, isLost };
 }
 
 /** One item on two replicas, probed from 10 s to 30 s. The replica r1 always shows the initial version. */

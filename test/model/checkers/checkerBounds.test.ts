@@ -12,13 +12,13 @@ const versionAt = (index: number): Version => ({ term: term(1), logIndex: logInd
 it("judges the oldest of 10,000 open reads", () => {
   const sessions = new SessionChecker();
   sessions.acknowledged(clientId(2), "tent", versionAt(2));
-  for (let request = 1; request <= 10_000; request += 1) sessions.asked(ZERO, client, request, "tent");
-  expect(sessions.answered(client, 1, versionAt(1), versionAt(1))).toMatchObject([{ name: "FreshReads" }]);
+  for (let request = 1; request <= 10_000; request += 1) sessions.beginRead(ZERO, client, request, "tent");
+  expect(sessions.checkAnswer(client, 1, versionAt(1), versionAt(1))).toMatchObject([{ name: "FreshReads" }]);
 });
 
 it("knows of which entries it has forgotten the reads", () => {
   const tracker = new DirtyReadTracker();
   for (let index = 1; index <= 4_097; index += 1)
-    tracker.read({ client, itemId: "tent", version: versionAt(index), askedAt: ZERO, by: replicaId(1) });
+    tracker.recordRead({ client, itemId: "tent", version: versionAt(index), askedAt: ZERO, answeredBy: replicaId(1) });
   expect([1, 2].map((index) => tracker.mayHaveForgotten([{ index: logIndex(index) }]))).toEqual([true, false]);
 });

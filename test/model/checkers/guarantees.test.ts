@@ -112,7 +112,7 @@ describe("liveness and leader stability", () => {
     run.runUntil(seconds(7));
     expect(run.state.counters.leaderChanges).toBe(0);
     const liveness = monitorOf(run.state)
-      .judged(run.state)
+      .listVerdicts(run.state)
       .find(({ name }) => name === "Liveness");
     expect(liveness?.count).toBeGreaterThan(0);
     expect(liveness).toMatchObject({ promised: false, brokenPromise: false });

@@ -16,25 +16,25 @@ function cutBoth(circumstances: HealthHistory, at: number, pairs: readonly (read
 describe("the health history", () => {
   it("reports since when two replicas are healthy and connected both ways", () => {
     const circumstances = new HealthHistory(3, millis(300));
-    expect(circumstances.togetherSince(r(1), r(2))).toBe(0);
+    expect(circumstances.healthyPairSince(r(1), r(2))).toBe(0);
     circumstances.setOpen(micros(5), r(1), r(2), false);
-    expect(circumstances.togetherSince(r(2), r(1))).toBe(NEVER);
+    expect(circumstances.healthyPairSince(r(2), r(1))).toBe(NEVER);
     circumstances.setOpen(micros(8), r(1), r(2), true);
-    expect(circumstances.togetherSince(r(2), r(1))).toBe(8);
+    expect(circumstances.healthyPairSince(r(2), r(1))).toBe(8);
     circumstances.setFit(micros(9), r(2), false);
-    expect(circumstances.togetherSince(r(1), r(2))).toBe(NEVER);
+    expect(circumstances.healthyPairSince(r(1), r(2))).toBe(NEVER);
     circumstances.setFit(micros(12), r(2), true);
-    expect(circumstances.togetherSince(r(1), r(2))).toBe(12);
-    expect(circumstances.togetherSince(r(1), r(3))).toBe(0);
+    expect(circumstances.healthyPairSince(r(1), r(2))).toBe(12);
+    expect(circumstances.healthyPairSince(r(1), r(3))).toBe(0);
   });
 
   it("resets after a disturbance to one replica or to all", () => {
     const circumstances = new HealthHistory(3, millis(300));
     circumstances.disturb(micros(4), r(1));
-    expect(circumstances.companyOf(r(2), micros(0))).toEqual([r(2), r(3)]);
+    expect(circumstances.healthyPeersOf(r(2), micros(0))).toEqual([r(2), r(3)]);
     circumstances.configure(micros(6), millis(500));
-    expect(circumstances.companyOf(r(2), micros(5))).toEqual([]);
-    expect(circumstances.companyOf(r(2), micros(6))).toEqual([r(2), r(1), r(3)]);
+    expect(circumstances.healthyPeersOf(r(2), micros(5))).toEqual([]);
+    expect(circumstances.healthyPeersOf(r(2), micros(6))).toEqual([r(2), r(1), r(3)]);
     expect(circumstances.longestTimeout).toBe(500_000);
   });
 
@@ -64,18 +64,18 @@ describe("the health history", () => {
 
   it("distinguishes an overloaded majority from one that is down", () => {
     const circumstances = new HealthHistory(3, millis(300));
-    expect(circumstances.isTooBusy(micros(0), micros(0))).toBe(false);
+    expect(circumstances.isBlockedByOverload(micros(0), micros(0))).toBe(false);
     circumstances.setBusy(r(1), micros(50));
-    expect(circumstances.isTooBusy(micros(40), micros(10))).toBe(false);
+    expect(circumstances.isBlockedByOverload(micros(40), micros(10))).toBe(false);
     circumstances.setBusy(r(2), micros(30));
-    expect(circumstances.isTooBusy(micros(40), micros(10))).toBe(true);
+    expect(circumstances.isBlockedByOverload(micros(40), micros(10))).toBe(true);
     expect(circumstances.majoritySince(micros(40), micros(10))).toBeUndefined();
-    expect(circumstances.isTooBusy(micros(40), micros(30))).toBe(false);
+    expect(circumstances.isBlockedByOverload(micros(40), micros(30))).toBe(false);
     circumstances.setBusy(r(2), micros(60));
     circumstances.setFit(micros(70), r(1), false);
-    expect(circumstances.isTooBusy(micros(80), micros(10))).toBe(true);
+    expect(circumstances.isBlockedByOverload(micros(80), micros(10))).toBe(true);
     circumstances.setFit(micros(80), r(2), false);
-    expect(circumstances.isTooBusy(micros(80), micros(10))).toBe(false);
+    expect(circumstances.isBlockedByOverload(micros(80), micros(10))).toBe(false);
   });
 
   it("finds no majority in a ring, and bounds its search with fifty replicas", () => {

@@ -34,7 +34,7 @@ describe("an answer that no order can explain", () => {
     ["a compare-and-set that found what nobody wrote", compareAndSet("x", "v1", 101, 102)],
     ["a compare-and-set that found what only it could have written", compareAndSet("x", "x", 101, 102)],
   ])("is found where a search would not end: %s", (_, answer) => {
-    const verdict = { linearizable: false, answer, held: [] };
+    const verdict = { linearizable: false, answer, possibleValues: [] };
     expect(checkHistory([...concurrentWrites, answer], { limit })).toEqual(verdict);
     const elsewhere = concurrentWrites.map((write) => ({ ...write, id: "chair" }));
     expect(checkHistory([...elsewhere, ...concurrentWrites, answer], { limit })).toEqual(verdict);
@@ -43,7 +43,11 @@ describe("an answer that no order can explain", () => {
   it("includes a read of an overwritten value", () => {
     const answer = operation("get", "v1", 103, 104);
     const reads = [operation("get", "v2", 101, 102), answer];
-    expect(checkHistory([...concurrentWrites, ...reads], { limit })).toEqual({ linearizable: false, answer, held: [] });
+    expect(checkHistory([...concurrentWrites, ...reads], { limit })).toEqual({
+      linearizable: false,
+      answer,
+      possibleValues: [],
+    });
   });
 
   it("excludes a value that is written concurrently or may be the initial one", () => {

@@ -29,7 +29,7 @@ describe("leader stability with hand-written observations", () => {
     const { stability } = leader();
     expect(stability.observe(millis(400), r1, false, term(5))).toEqual({
       name: "LeaderStability",
-      excuse: "",
+      exemption: "",
       since: 100_000,
       message: "r1 had led term 4 for 0.3 s, healthy and connected to r2, r3, when term 5 deposed it.",
     });
@@ -55,16 +55,16 @@ describe("leader stability with hand-written observations", () => {
 
   it("ignores forced promotions and crashes", () => {
     const promoted = leader().stability;
-    promoted.excuse(term(6));
+    promoted.allowDeposingBy(term(6));
     expect(promoted.observe(millis(900), r1, false, term(6))).toBeUndefined();
     const crashed = leader().stability;
-    crashed.stopped(r1);
+    crashed.recordStop(r1);
     expect(crashed.observe(millis(900), r1, false, term(4))).toBeUndefined();
   });
 
   it("ignores terms that predate the guarantee, but not later ones", () => {
     const { stability } = leader();
-    stability.excuse(term(9));
+    stability.allowDeposingBy(term(9));
     expect(stability.observe(millis(900), r1, false, term(9))).toBeUndefined();
     stability.observe(millis(1_000), r1, true, term(10));
     expect(stability.observe(millis(1_900), r1, false, term(11))?.message).toContain("when term 11 deposed it");
@@ -122,7 +122,7 @@ describe("leader stability of runs", () => {
     const run = withMonitor(new InlineRun(checkedRunConfig({ seed: 2, replicas: 3 }), tinyDataset));
     const stability = () =>
       monitorOf(run.state)
-        .judged(run.state)
+        .listVerdicts(run.state)
         .find(({ name }) => name === "LeaderStability");
     const commands: readonly ScheduledTestCommand[] = [
       { at: seconds(3), command: { kind: "isolate", replicaId: follower } },

@@ -21,22 +21,22 @@ beforeEach(() => {
 /** A write that is acknowledged between two times. */
 function put(startedAt: number, endedAt: number, index: number, id = "lamp") {
   requests += 1;
-  live.wrote(micros(startedAt), c1, requests, "put", id);
-  return live.placed(requests, version(index)) ?? live.acknowledged(micros(endedAt), requests, version(index));
+  live.beginWrite(micros(startedAt), c1, requests, "put", id);
+  return live.recordVersion(requests, version(index)) ?? live.acknowledged(micros(endedAt), requests, version(index));
 }
 
 function remove(startedAt: number, endedAt: number, index: number, id = "lamp") {
   requests += 1;
-  live.wrote(micros(startedAt), c1, requests, "delete", id);
+  live.beginWrite(micros(startedAt), c1, requests, "delete", id);
   return live.acknowledged(micros(endedAt), requests, version(index));
 }
 
 /** A read that returns the version at `index`. 0 is the initial value, and undefined means not found. */
 function read(startedAt: number, endedAt: number, index: number | undefined, id = "lamp") {
   requests += 1;
-  live.asked(micros(startedAt), c2, requests, id);
+  live.beginRead(micros(startedAt), c2, requests, id);
   const shown = index === 0 ? beginning : index === undefined ? undefined : version(index);
-  return live.answered(micros(endedAt), requests, shown);
+  return live.checkAnswer(micros(endedAt), requests, shown);
 }
 
 describe("online linearizability of one item", () => {
@@ -49,31 +49,31 @@ describe("online linearizability of one item", () => {
   });
 
   it("treats a re-executed request as a separate write", () => {
-    live.wrote(micros(0), c1, 100, "put", "lamp");
-    live.placed(100, version(1));
-    live.ended(100);
+    live.beginWrite(micros(0), c1, 100, "put", "lamp");
+    live.recordVersion(100, version(1));
+    live.abandonRequest(100);
     expect(read(1, 2, 1)).toBeUndefined();
     expect(put(3, 4, 2)).toBeUndefined();
-    live.wrote(micros(5), c1, 100, "put", "lamp");
+    live.beginWrite(micros(5), c1, 100, "put", "lamp");
     // The first execution reaches other disks only now.
-    expect(live.placed(100, version(1))).toBeUndefined();
-    expect(live.placed(100, version(3))).toBeUndefined();
+    expect(live.recordVersion(100, version(1))).toBeUndefined();
+    expect(live.recordVersion(100, version(3))).toBeUndefined();
     expect(live.acknowledged(micros(6), 100, version(3))).toBeUndefined();
     expect(read(7, 8, 3)).toBeUndefined();
-    expect(read(9, 10, 2)).toMatchObject({ missed: { version: version(3) } });
+    expect(read(9, 10, 2)).toMatchObject({ missedWrite: { version: version(3) } });
     expect(read(11, 12, 1)).toBeDefined();
   });
 
   it("accepts a re-execution after the first was acknowledged", () => {
-    live.wrote(micros(0), c1, 100, "put", "lamp");
-    live.placed(100, version(1));
-    live.ended(100);
-    live.wrote(micros(5), c1, 100, "put", "lamp");
+    live.beginWrite(micros(0), c1, 100, "put", "lamp");
+    live.recordVersion(100, version(1));
+    live.abandonRequest(100);
+    live.beginWrite(micros(5), c1, 100, "put", "lamp");
     expect(live.acknowledged(micros(6), 100, version(1))).toBeUndefined();
     expect(read(7, 8, 1)).toBeUndefined();
-    expect(live.placed(100, version(2))).toBeUndefined();
+    expect(live.recordVersion(100, version(2))).toBeUndefined();
     expect(read(9, 10, 2)).toBeUndefined();
-    expect(read(11, 12, 1)).toMatchObject({ missed: { version: version(2) } });
+    expect(read(11, 12, 1)).toMatchObject({ missedWrite: { version: version(2) } });
   });
 
   it("says which write a stale read has missed, in words", () => {
@@ -82,7 +82,7 @@ describe("online linearizability of one item", () => {
     expect(read(4, 5, 1)).toEqual({
       name: "Linearizability",
       askedAt: 4,
-      missed: expect.objectContaining({ version: version(2), firstEnd: 3 }),
+      missedWrite: expect.objectContaining({ version: version(2), firstEnd: 3 }),
       message: "c2 read lamp as of entry 1 of term 1, although entry 2 of term 1 had already taken effect.",
     });
   });
@@ -98,8 +98,8 @@ describe("online linearizability of one item", () => {
   it("lets reads that overlap a write show either value, but not the old one after the new one", () => {
     put(0, 1, 1);
     requests = 100;
-    live.wrote(micros(10), c1, 50, "put", "lamp");
-    live.placed(50, version(2));
+    live.beginWrite(micros(10), c1, 50, "put", "lamp");
+    live.recordVersion(50, version(2));
     expect(read(11, 12, 1)).toBeUndefined();
     expect(read(13, 14, 2)).toBeUndefined();
     expect(read(15, 16, 1)?.message).toContain("entry 2 of term 1 had already taken effect");
@@ -113,9 +113,9 @@ describe("online linearizability of one item", () => {
   });
 
   it("lets a write whose outcome is unknown take effect late, or never, but not twice", () => {
-    live.wrote(micros(0), c1, 50, "put", "lamp");
-    live.placed(50, version(1));
-    live.ended(50);
+    live.beginWrite(micros(0), c1, 50, "put", "lamp");
+    live.recordVersion(50, version(1));
+    live.abandonRequest(50);
     expect(read(10, 11, 0)).toBeUndefined();
     expect(read(12, 13, 1)).toBeUndefined();
     put(14, 15, 2);
@@ -123,9 +123,9 @@ describe("online linearizability of one item", () => {
   });
 
   it("treats a late acknowledgement as the end of a timed-out write", () => {
-    live.wrote(micros(0), c1, 50, "put", "lamp");
-    live.ended(50);
-    live.ended(50);
+    live.beginWrite(micros(0), c1, 50, "put", "lamp");
+    live.abandonRequest(50);
+    live.abandonRequest(50);
     expect(live.acknowledged(micros(10), 50, version(1))).toBeUndefined();
     expect(read(11, 12, 0)).toBeDefined();
     expect(read(13, 14, 1)).toBeUndefined();
@@ -133,24 +133,24 @@ describe("online linearizability of one item", () => {
 
   it("notices a value that nobody has written, unless a write is under way whose version is not known", () => {
     expect(read(0, 1, 7)?.message).toContain("entry 7");
-    live.wrote(micros(2), c1, 50, "put", "lamp");
+    live.beginWrite(micros(2), c1, 50, "put", "lamp");
     expect(read(3, 4, 8)).toBeUndefined();
   });
 
   it("notices a value that was read before anybody asked for it to be written", () => {
-    live.wrote(micros(0), c1, 50, "put", "lamp");
+    live.beginWrite(micros(0), c1, 50, "put", "lamp");
     expect(read(1, 2, 9)).toBeUndefined();
-    live.wrote(micros(5), c1, 51, "put", "lamp");
+    live.beginWrite(micros(5), c1, 51, "put", "lamp");
     expect(live.acknowledged(micros(6), 51, version(9))?.message).toContain(
       "before that write could have taken effect",
     );
   });
 
   it("stops checking an item if one version has two writers", () => {
-    live.wrote(micros(0), c1, 50, "put", "lamp");
-    live.wrote(micros(0), c2, 51, "put", "lamp");
-    live.placed(50, version(1));
-    live.placed(51, version(1));
+    live.beginWrite(micros(0), c1, 50, "put", "lamp");
+    live.beginWrite(micros(0), c2, 51, "put", "lamp");
+    live.recordVersion(50, version(1));
+    live.recordVersion(51, version(1));
     live.acknowledged(micros(1), 50, version(1));
     live.acknowledged(micros(1), 51, version(1));
     put(2, 3, 2);
@@ -158,11 +158,11 @@ describe("online linearizability of one item", () => {
   });
 
   it("does not mind a read that is given up or a request that it was not told of", () => {
-    live.asked(micros(0), c2, 50, "lamp");
-    live.ended(50);
-    live.ended(51);
-    expect(live.answered(micros(1), 50, version(9))).toBeUndefined();
-    expect(live.placed(52, version(9))).toBeUndefined();
+    live.beginRead(micros(0), c2, 50, "lamp");
+    live.abandonRequest(50);
+    live.abandonRequest(51);
+    expect(live.checkAnswer(micros(1), 50, version(9))).toBeUndefined();
+    expect(live.recordVersion(52, version(9))).toBeUndefined();
   });
 });
 
@@ -194,10 +194,10 @@ describe("a not-found result", () => {
   });
 
   it("is attributed to neither of two possible deletes, but rules out the versions before it", () => {
-    live.wrote(micros(0), c1, 50, "delete", "lamp");
-    live.wrote(micros(0), c2, 51, "delete", "lamp");
-    live.ended(50);
-    live.ended(51);
+    live.beginWrite(micros(0), c1, 50, "delete", "lamp");
+    live.beginWrite(micros(0), c2, 51, "delete", "lamp");
+    live.abandonRequest(50);
+    live.abandonRequest(51);
     expect(read(1, 2, undefined)).toBeUndefined();
     put(3, 4, 3);
     expect(read(5, 6, undefined)).toBeUndefined();
@@ -212,7 +212,7 @@ describe("the checker's state per item", () => {
     for (let index = 1; index <= 1_000; index += 1) {
       const at = index * 10;
       register.startPut();
-      register.place(version(index), index, micros(at), true);
+      register.recordVersion(version(index), index, micros(at), true);
       register.startRead(micros(at + 1));
       register.endPut(version(index), micros(at + 3));
       expect(register.endRead(version(index), micros(at + 1), micros(at + 4))).toBeUndefined();
@@ -225,7 +225,7 @@ describe("the checker's state per item", () => {
     register.startRead(micros(0));
     for (let index = 1; index <= 20; index += 1) {
       register.startPut();
-      register.place(version(index), index, micros(index * 10), true);
+      register.recordVersion(version(index), index, micros(index * 10), true);
       register.endPut(version(index), micros(index * 10 + 1));
     }
     expect(register.size).toBe(21);
@@ -235,9 +235,9 @@ describe("the checker's state per item", () => {
 
   it("caps the writes of unknown outcome without raising false alarms", () => {
     for (let request = 1; request <= MAX_UNKNOWN_WRITES + 1; request += 1) {
-      live.wrote(micros(request), c1, 1_000 + request, "put", "lamp");
-      live.placed(1_000 + request, version(request));
-      live.ended(1_000 + request);
+      live.beginWrite(micros(request), c1, 1_000 + request, "put", "lamp");
+      live.recordVersion(1_000 + request, version(request));
+      live.abandonRequest(1_000 + request);
     }
     expect(read(100, 101, 1)).toBeUndefined();
     expect(read(102, 103, 0)).toBeDefined();

@@ -27,7 +27,7 @@ function collectViolations(
 
 function leads(live: Liveness, at: number, id: ReplicaId, commitIndex: number, lastIndex: number, inTerm = 1): void {
   live.observe(millis(at), id, {
-    leads: true,
+    isLeader: true,
     term: term(inTerm),
     commitIndex: logIndex(commitIndex),
     lastIndex: logIndex(lastIndex),
@@ -61,7 +61,7 @@ describe("liveness with hand-written observations", () => {
     expect(breaks).toEqual([
       {
         name: "Liveness",
-        excuse: "",
+        exemption: "",
         at: 4_200,
         since: 1_200_000,
         message: "r2, r3 have been healthy and connected for 3 s without a leader.",
@@ -111,7 +111,7 @@ describe("liveness with hand-written observations", () => {
     const breaks = collectViolations((live, at) => {
       const reign = Math.floor(at / 2_500);
       if (at % 2_500 === 100) leads(live, at, r2, reign + 1, reign + 1, reign + 1);
-      if (at % 2_500 === 150) live.stopped(millis(at), r2);
+      if (at % 2_500 === 150) live.recordStop(millis(at), r2);
     }, 20_000);
     expect(breaks).toEqual([]);
   });

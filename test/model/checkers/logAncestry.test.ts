@@ -12,9 +12,9 @@ function version(ofTerm: number, index: number): Version {
 /** Term 1 writes 1 to 20; the leader of term 2 has 10 of them and writes 11 to 15; that of term 3 has 20 of term 1. */
 function threeTerms(): LogAncestry {
   const lineage = new LogAncestry();
-  lineage.led(term(1), version(0, 0));
-  lineage.led(term(2), version(1, 10));
-  lineage.led(term(3), version(1, 20));
+  lineage.recordElection(term(1), version(0, 0));
+  lineage.recordElection(term(2), version(1, 10));
+  lineage.recordElection(term(3), version(1, 20));
   return lineage;
 }
 
@@ -37,8 +37,8 @@ describe("a snapshot's ancestry", () => {
 
   it("tolerates two elections in the same term", () => {
     const lineage = threeTerms();
-    lineage.led(term(2), version(1, 20));
-    lineage.led(term(4), version(4, 40));
+    lineage.recordElection(term(2), version(1, 20));
+    lineage.recordElection(term(4), version(4, 40));
     expect(lineage.isFolded(aSnapshot(2, 15), version(1, 11))).toBe(false);
     expect(lineage.isFolded(aSnapshot(4, 50), version(3, 25))).toBe(true);
   });

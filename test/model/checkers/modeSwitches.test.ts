@@ -1,10 +1,10 @@
 // A write accepted in an unsafe mode may be lost after switching to a safe one. That must not count as a broken
 // guarantee.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, logIndex, replicaId, replicaIds, term } from "../../../src/base/ids.ts";
 import { nextBelow, nextBetween, rngStream, Stream } from "../../../src/base/rng.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
@@ -46,7 +46,7 @@ function command(run: InlineRun, commands: readonly (readonly [number, Command])
 
 /** Maps each violated guarantee to the reason why it did not apply, or to "promised" if it did. */
 function broken(run: InlineRun): Partial<Record<VerdictName, string>> {
-  const verdicts = monitorOf(run.state).judged(run.state);
+  const verdicts = monitorOf(run.state).listVerdicts(run.state);
   return Object.fromEntries(
     verdicts
       .filter(({ count }) => count > 0)
@@ -109,8 +109,8 @@ describe("a write committed in an unsafe mode", () => {
 /** c1 asks for what was acknowledged last, and r1 answers as if nothing had ever been written. */
 function answerFromTheBeginning(run: InlineRun): void {
   const monitor = monitorOf(run.state);
-  const written = [...monitor.truth.truth].findLast(([, { write }]) => write !== undefined);
-  const [id] = present(written, "an acknowledged write");
+  const written = [...monitor.truth.latestById].findLast(([, { write }]) => write !== undefined);
+  const [id] = assertDefined(written, "an acknowledged write");
   const beginning = { term: term(0), logIndex: logIndex(0) };
   const question = { kind: "get", id } as const;
   const requestId = 1_000_000_000;
@@ -120,7 +120,7 @@ function answerFromTheBeginning(run: InlineRun): void {
     c1,
     {
       ...record,
-      input: { kind: "ask", ask: { kind: "read", question } },
+      input: { kind: "ask", request: { kind: "read", question } },
       effects: [{ kind: "send", to: r1, message: request }],
     },
     run.state,
@@ -176,8 +176,8 @@ describe("random mode switches with crashes, pauses and partitions", () => {
       const run = createRun(seed, { readPolicy: "linearizable" }, workload);
       const ids = replicaIds(3);
       while (run.state.now < seconds(12)) {
-        run.runUntil(after(run.state.now, millis(nextBetween(rng, 1, 600))));
-        const replica = present(ids[nextBelow(rng, ids.length)], "a replica");
+        run.runUntil(addTime(run.state.now, millis(nextBetween(rng, 1, 600))));
+        const replica = assertDefined(ids[nextBelow(rng, ids.length)], "a replica");
         const choices: readonly Command[] = [
           asynchronous,
           quorum,
@@ -197,7 +197,7 @@ describe("random mode switches with crashes, pauses and partitions", () => {
           { kind: "heal" },
           { kind: "heal" },
         ];
-        run.command(present(choices[nextBelow(rng, choices.length)], "a choice"));
+        run.command(assertDefined(choices[nextBelow(rng, choices.length)], "a choice"));
       }
       expect(Object.entries(broken(run)).filter(([, because]) => because === "promised")).toEqual([]);
     },

@@ -36,7 +36,7 @@ describe("the search for a linearization", () => {
     expect(check(...writes, "c3 get a 7-9", "c2 get a 4-5", "c2 get b 10-11")).toEqual({
       linearizable: false,
       answer: operation("c2 get a 4-5"),
-      held: ["b"],
+      possibleValues: ["b"],
     });
   });
 
@@ -45,7 +45,7 @@ describe("the search for a linearization", () => {
     const write = operation("c1 put a 0-1");
     expect(checkHistory([write, swap("c1 put b 2-3", "a"), operation("c2 get b 4-5")]).linearizable).toBe(true);
     const wrong = swap("c1 put b 2-3", "c");
-    expect(checkHistory([write, wrong])).toEqual({ linearizable: false, answer: wrong, held: ["a"] });
+    expect(checkHistory([write, wrong])).toEqual({ linearizable: false, answer: wrong, possibleValues: ["a"] });
     // Only one of two compare-and-sets that expect the same value can succeed.
     const both = [swap("c1 put b 2-9", "a"), swap("c2 put c 2-8", "a")];
     expect(checkHistory([write, ...both]).linearizable).toBe(false);

@@ -44,7 +44,7 @@ describe("in real runs with a rule switched off", () => {
   ] as const)("$verdict fires without $rule", ({ verdict, rule, what }) => {
     const violation = firstViolation(verdict, rule, VIOLATING_SEEDS[rule]);
     expect(violation?.verdict).toBe(verdict);
-    expect(violation?.what).toMatch(what);
+    expect(violation?.description).toMatch(what);
     expect(violation?.at).toBeGreaterThan(0);
   });
 });
@@ -222,9 +222,11 @@ describe("on observations made by hand", () => {
     const shown = anObservation({ log: logOf([1, 1]), lastApplied: logIndex(2) });
     const items = rebuildItemsFromLog(shown.log, 2);
     expect(checker.observe({ ...shown, items })).toBeUndefined();
-    expect(checker.observe({ ...shown, items: new Map() })?.what).toMatch(/^r1 holds “x1” otherwise/);
+    expect(checker.observe({ ...shown, items: new Map() })?.description).toMatch(/^r1 holds “x1” otherwise/);
     expect(checker.observe({ ...shown, items: new Map([...items, ["x1", anItem("x1", 1, 9)]]) })).toBeDefined();
-    expect(checker.observe({ ...shown, items: new Map([...items, ["y", anItem("y", 1, 2)]]) })?.what).toMatch(/“y”/);
+    expect(checker.observe({ ...shown, items: new Map([...items, ["y", anItem("y", 1, 2)]]) })?.description).toMatch(
+      /“y”/,
+    );
   });
 
   it("QuorumReads: an answer from before a write that was acknowledged when it was asked", () => {

@@ -1,14 +1,14 @@
 // Disabling each safety rule lets some seed cause the violation listed for it, while the remaining guarantees hold.
 // With the rule enabled, that seed is safe.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../../src/model/checkers/guarantees.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../../src/model/checkers/ruleViolations.ts";
 import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { CHECKED_GUARANTEES } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { fuzzSeeds, RULE_FUZZ_PLANS } from "../../support/safetyRuleFuzzing.ts";
 
-const table = VIOLATIONS_WITHOUT_RULE.map(({ rule, breaks }) => ({ rule, known: breaks[0] }));
+const table = VIOLATIONS_WITHOUT_RULE.map(({ rule, violates }) => ({ rule, known: violates[0] }));
 
 describe("each safety rule", () => {
   it.each(table)("without $rule a search finds that $known breaks, with it that seed does not", ({ rule, known }) => {
@@ -16,7 +16,7 @@ describe("each safety rule", () => {
     expect(without.broken).toHaveLength(1);
     expect(without.outOfTurn).toEqual([]);
     // test/long/safetyRules.test.ts tries all seeds, and many more.
-    const seed = present(without.broken[0], "a seed");
+    const seed = assertDefined(without.broken[0], "a seed");
     const kept = fuzzSeeds(RULE_FUZZ_PLANS[rule], { [rule]: true }, known, false, { from: seed, to: seed });
     expect(kept.broken).toEqual([]);
     expect(kept.outOfTurn).toEqual([]);
@@ -28,7 +28,7 @@ describe("the table", () => {
     expect([...VIOLATIONS_WITHOUT_RULE.map(({ rule }) => rule), "learnersFirst", "strictReconfigCheck"].sort()).toEqual(
       Object.keys(DEFAULT_RULES).sort(),
     );
-    for (const { breaks } of VIOLATIONS_WITHOUT_RULE) expect(new Set(breaks).size).toBe(breaks.length);
+    for (const { violates } of VIOLATIONS_WITHOUT_RULE) expect(new Set(violates).size).toBe(violates.length);
   });
 
   it("lists exactly the guarantees that stay withdrawn after a rule is re-enabled", () => {
@@ -41,12 +41,12 @@ describe("the table", () => {
     const why = (withdrawals = noWithdrawals()) =>
       CHECKED_GUARANTEES.raft.filter((name) => whyNotGuaranteed(name, calm, DEFAULT_NETWORK, withdrawals) !== "");
     const before = why();
-    for (const { rule, breaks, lasting } of VIOLATIONS_WITHOUT_RULE) {
+    for (const { rule, violates, isPermanent } of VIOLATIONS_WITHOUT_RULE) {
       const withdrawals = noWithdrawals();
       recordRules(withdrawals, { ...calm, rules: { ...calm.rules, [rule]: false } });
       recordRules(withdrawals, calm);
       const expected = CHECKED_GUARANTEES.raft.filter(
-        (name) => before.includes(name) || (lasting && breaks.includes(name)),
+        (name) => before.includes(name) || (isPermanent && violates.includes(name)),
       );
       expect(why(withdrawals)).toEqual(expected);
     }

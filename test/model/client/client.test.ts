@@ -31,8 +31,8 @@ class Client {
     this.state = createClient(id, 3);
   }
 
-  ask(ask: ClientRequest, at: Micros = ZERO): readonly ClientEffect[] {
-    return stepClient(this.state, { kind: "ask", ask }, at, this.config);
+  ask(request: ClientRequest, at: Micros = ZERO): readonly ClientEffect[] {
+    return stepClient(this.state, { kind: "ask", request }, at, this.config);
   }
 
   hear(from: ReplicaId, answer: ClientAnswer, at: Micros, requestId = first): readonly ClientEffect[] {
@@ -75,7 +75,7 @@ const refused = (leader: ReplicaId | undefined): ClientAnswer => ({ kind: "notLe
 
 describe("choosing a replica", () => {
   it("tries the client's home replica first", () => {
-    expect([1, 2, 3, 4].map((number) => createClient(clientId(number), 3).home)).toEqual([r1, r2, r3, r1]);
+    expect([1, 2, 3, 4].map((number) => createClient(clientId(number), 3).homeReplica)).toEqual([r1, r2, r3, r1]);
     expect(targets(new Client(clientId(2)).ask(read))).toEqual([r2]);
   });
 
@@ -188,7 +188,7 @@ describe("a silent replica", () => {
       const [target = r1] = targets(client.ask(read, millis(at)));
       if (target === r1 && isPassedOver) found.push(at / 1_000);
       isPassedOver = target !== r1;
-      const asked = client.state.open.at(-1)?.requestId;
+      const asked = client.state.openOperations.at(-1)?.requestId;
       if (target !== r1) client.hear(target, nothing(target), millis(at), asked);
     }
     return found;
@@ -241,8 +241,8 @@ describe("a silent replica", () => {
     client.hear(r1, refused(undefined), millis(2_200));
     expect(targets(client.ask(read, millis(2_300)))).toEqual([r1]);
     // The backoff resets to 5 s.
-    while (client.state.open.length > 0) client.timer();
-    expect(client.state.known[0]).toEqual({ until: millis(9_300), silences: 1, isVoter: true, isDown: false });
+    while (client.state.openOperations.length > 0) client.timer();
+    expect(client.state.backoffs[0]).toEqual({ until: millis(9_300), silences: 1, isVoter: true, isDown: false });
   });
 });
 
@@ -264,9 +264,9 @@ describe("a hedged read", () => {
     const client = new Client();
     client.ask(read);
     expect(targets(client.timer())).toEqual([r2]);
-    client.state.inHand.credit = 0;
+    client.state.hedgeBudget.credit = 0;
     expect([targets(client.timer()), targets(client.timer())]).toEqual([[r3], []]);
-    expect(client.state.inHand.credit).toBe(-20);
+    expect(client.state.hedgeBudget.credit).toBe(-20);
   });
 
   it("is the last in a legacy run: the client waits for its timeout, and then avoids both replicas", () => {
@@ -274,7 +274,7 @@ describe("a hedged read", () => {
     client.workload({ readFailover: undefined });
     client.ask(read);
     expect([targets(client.timer()), targets(client.timer())]).toEqual([[r2], []]);
-    expect(client.state.open).toEqual([]);
+    expect(client.state.openOperations).toEqual([]);
     expect(targets(client.ask(read, millis(2_100)))).toEqual([r3]);
   });
 
@@ -312,7 +312,7 @@ describe("a hedged read", () => {
         const at = millis(round * 100);
         for (let count = 0; count < questions; count += 1) client.ask(read, at);
         const hedges = targets(client.timer()).length;
-        client.state.open = [];
+        client.state.openOperations = [];
         return hedges;
       });
       expect(asked).toEqual([10, 2, 0]);
@@ -340,7 +340,7 @@ describe("retries", () => {
     client.ask(write);
     client.timer();
     stepClient(client.state, retryOf(first), seconds(3), client.config);
-    client.hear(client.state.open[0]?.target ?? r1, refused(undefined), millis(4_990));
+    client.hear(client.state.openOperations[0]?.target ?? r1, refused(undefined), millis(4_990));
     expect(facts(client.timer())).toMatchObject([{ kind: "writeUnknown" }]);
     expect(client.state.unknown).toHaveLength(1);
   });
@@ -368,6 +368,6 @@ describe("bounds", () => {
     expect(client.ask(read)).toEqual([
       { kind: "report", event: { kind: "skipped", requestId: first + 17, what: "read" } },
     ]);
-    expect(client.state.open).toHaveLength(16);
+    expect(client.state.openOperations).toHaveLength(16);
   });
 });

@@ -23,7 +23,7 @@ function clientWith(parts: Partial<RunConfig["workload"]> = {}, cluster: Partial
   const told = (from: Address, message: Message, at: Micros) => step({ kind: "message", from, message }, at);
   return {
     state,
-    ask: (ask: ClientRequest, at: Micros) => step({ kind: "ask", ask }, at),
+    ask: (request: ClientRequest, at: Micros) => step({ kind: "ask", request }, at),
     answered: (from: ReplicaId, answer: ClientAnswer, at: Micros, requestId = first) =>
       told(from, { kind: "clientReply", requestId, answer }, at),
     named: (from: ReplicaId, leader: ReplicaId, since: Term, at: Micros) =>
@@ -69,7 +69,7 @@ describe("a client whose leader has died", () => {
     expect(sent(client.ask(write, millis(210)), "writeRequest")).toEqual([r2]);
     const given = client.answered(r2, acknowledged(2), millis(240), first + 2);
     expect(reported(given)).toEqual(["writeAcknowledged"]);
-    while (client.state.open.length > 0) client.timer();
+    while (client.state.openOperations.length > 0) client.timer();
     expect(client.state.unknown.map(({ requestId }) => requestId)).toEqual([first, first + 1]);
   });
 
@@ -108,7 +108,7 @@ describe("a client that looks for a leader", () => {
     expect(nextClientTimerAt(client.state)).toBe(millis(500));
     expect(sent(client.timer(), "leaderQuestion")).toEqual([r1, r2, r3]);
     const ends: string[] = [];
-    while (client.state.open.length > 0) ends.push(...reported(client.timer()));
+    while (client.state.openOperations.length > 0) ends.push(...reported(client.timer()));
     expect(ends).toEqual(["writeFailed"]);
   });
 

@@ -44,7 +44,8 @@ describe("the workload", () => {
     const rates = { writesPerSecond: 10, readsPerSecond: 10, searchesPerSecond: 10 };
     const who = (parts: Partial<WorkloadConfig>) => {
       const asks = take(workload(parts), 9, parts);
-      const kindOf = ({ ask }: (typeof asks)[number]) => (ask.kind === "write" ? "write" : ask.question.kind);
+      const kindOf = ({ request }: (typeof asks)[number]) =>
+        request.kind === "write" ? "write" : request.question.kind;
       return asks.map((one) => `${kindOf(one)} ${one.client}`);
     };
     expect(who({ ...rates, dealing: "each" })).toEqual(
@@ -67,9 +68,9 @@ describe("the workload", () => {
   it("deletes only what it has inserted, and inserts only what is not there", () => {
     const there = new Set(catalogue.slice(0, tinyDataset.initialCount).map(({ id }) => id));
     const kinds = new Map<string, number>();
-    for (const { ask } of take(workload(), 2_000)) {
-      if (ask.kind !== "write") throw new Error("only writes were asked for");
-      const { kind, id } = ask.operation;
+    for (const { request } of take(workload(), 2_000)) {
+      if (request.kind !== "write") throw new Error("only writes were asked for");
+      const { kind, id } = request.operation;
       const what = kind === "delete" ? "delete" : there.has(id) ? "update" : "insert";
       if (kind === "delete") expect(there.delete(id)).toBe(true);
       else there.add(id);

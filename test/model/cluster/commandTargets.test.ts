@@ -2,7 +2,7 @@
 // under other settings it targets that run's leader.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -90,7 +90,7 @@ describe("a user command on the leader", () => {
           run.command(command);
         }
         if (command.kind !== "aimed" || command.was === undefined) continue;
-        const found = recorded.state.aims.found.get(command.label);
+        const found = recorded.state.selectors.targetByLabel.get(command.label);
         if (found !== undefined && found !== command.was) foreign += 1;
       }
       for (const { at, command } of behind) {
@@ -124,7 +124,7 @@ describe("a user command on the leader", () => {
       run.runUntil(seconds(5));
       const told = facts.map(({ fact }) => fact).findLast(({ kind }) => kind === "writeAcknowledged");
       const taker = told?.kind === "writeAcknowledged" ? told.version.stamp?.coordinator : undefined;
-      const hit = was ?? present(taker, "the replica that took the last write");
+      const hit = was ?? assertDefined(taker, "the replica that took the last write");
       run.command({ ...killing, label: 2, was });
       expect(facts.at(-1)?.fact).toMatchObject({ kind: "commandDone", command: { kind: "crash", replicaId: hit } });
       run.runUntil(seconds(6));
@@ -136,8 +136,8 @@ describe("a user command on the leader", () => {
   it("ignores the original target of a command loaded from a file", () => {
     const run = withMonitor(new InlineRun(defaultRun(1), dataset));
     run.runUntil(seconds(3));
-    const leader = present(leadingMember(run.state, undefined), "a leader").id;
-    const other = present(
+    const leader = assertDefined(leadingMember(run.state, undefined), "a leader").id;
+    const other = assertDefined(
       run.state.members.find(({ id }) => id !== leader),
       "a follower",
     ).id;
@@ -156,7 +156,7 @@ describe("a user command on the leader", () => {
     run.runUntil(seconds(3));
     run.command({ kind: "aimed", aim: "random", label: LAST_LABEL, verb: { kind: "resume" } });
     run.command({ kind: "aimed", aim: "random", label: 1, verb: { kind: "resume" } });
-    const leader = present(leadingMember(run.state, undefined), "a leader").id;
+    const leader = assertDefined(leadingMember(run.state, undefined), "a leader").id;
     run.command(toRecordedCommand(run.state, { kind: "crash", replicaId: leader }));
     expect(run.state.commands.at(-1)?.command).toMatchObject({ aim: "leader", label: 2 });
     const file: unknown = JSON.parse(

@@ -1,12 +1,12 @@
 // A run depends only on its seed, configuration and timed commands, however it is stepped or replayed. The run hash
 // detects any difference.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { createHash, hashText } from "../../../src/base/hash.ts";
 import { replicaId } from "../../../src/base/ids.ts";
-import { after, type Micros, micros, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, type Micros, micros, millis, seconds } from "../../../src/base/units.ts";
 import { feedMessage } from "../../../src/model/cluster/hashInput.ts";
-import { InlineRun, type Stepping } from "../../../src/model/cluster/inlineRun.ts";
+import { InlineRun, type StepMode } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
@@ -39,7 +39,7 @@ function randomFaultsFor(seed: number, replicaCount = 3): readonly TimedCommand[
 function runWithCommands(
   config: RunConfig,
   commands: readonly TimedCommand[],
-  stepping: Stepping,
+  stepping: StepMode,
   until: Micros,
 ): InlineRun {
   const run = new InlineRun(config, tinyDataset, stepping);
@@ -66,7 +66,7 @@ describe("a run is identical", () => {
 
   it("however often the run stops on its way", () => {
     const often = new InlineRun(configOf(1), tinyDataset);
-    for (let at = millis(3); at < seconds(3); at = after(at, micros(7_919))) often.runUntil(at);
+    for (let at = millis(3); at < seconds(3); at = addTime(at, micros(7_919))) often.runUntil(at);
     often.runUntil(seconds(3));
     expect(often.hash()).toBe(runWithCommands(configOf(1), [], "window", seconds(3)).hash());
   });
@@ -74,7 +74,7 @@ describe("a run is identical", () => {
   it("one step at a time", () => {
     const steps = new InlineRun(configOf(1), tinyDataset);
     while (steps.state.now < seconds(1)) steps.step();
-    const end = after(steps.state.now, millis(1));
+    const end = addTime(steps.state.now, millis(1));
     steps.runUntil(end);
     expect(steps.hash()).toBe(runWithCommands(configOf(1), [], "event", end).hash());
   });
@@ -134,7 +134,7 @@ describe("the run hash depends on", () => {
     });
     const flipped = changed(({ embedding }) => {
       const bits = new Int32Array(embedding.slice().buffer);
-      bits[0] = present(bits[0], "a word") ^ 1;
+      bits[0] = assertDefined(bits[0], "a word") ^ 1;
       return { embedding: new Float32Array(bits.buffer) };
     });
     const renamed = changed(({ payload }) => ({ payload: { ...payload, name: `${payload.name}.` } }));

@@ -8,7 +8,7 @@ it("counts connected voters from the leader, unless the leader has lost its majo
   const { watched } = aCluster({ replicas: 3, seed: 1 }).withLeader(r1);
   for (const to of [r2, r3]) {
     watched.command({ kind: "cut", from: r1, to });
-    expect(measureQuorumHealth(watched.run.state)).toEqual({ voters: 3, together: 2, needed: 2 });
+    expect(measureQuorumHealth(watched.run.state)).toEqual({ voters: 3, connectedVoters: 2, requiredVoters: 2 });
   }
 });
 
@@ -18,5 +18,5 @@ it.each([
 ] as const)("needs R replicas only if writes read first (%s)", (conflictRule, needed) => {
   const cluster = { mode: "leaderless", writeQuorum: 1, leaderless: { ...DEFAULT_LEADERLESS, conflictRule } } as const;
   const { watched } = new TestCluster({ replicas: 3, seed: 1, cluster });
-  expect(measureQuorumHealth(watched.run.state).needed).toBe(needed);
+  expect(measureQuorumHealth(watched.run.state).requiredVoters).toBe(needed);
 });

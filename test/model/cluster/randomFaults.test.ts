@@ -33,11 +33,11 @@ function injectedCommands(run: InlineRun): readonly Command[] {
 
 const playback = {
   runId: 1,
-  playing: true,
+  isPlaying: true,
   playbackRate: 1,
-  reachedRate: 1,
+  actualRate: 1,
   failure: undefined,
-  travelled: { end: ZERO, fact: 0, branch: 0 },
+  extent: { end: ZERO, lastSequence: 0, branch: 0 },
 };
 
 describe("random faults", () => {
@@ -73,12 +73,12 @@ describe("random faults", () => {
     const run = fiveReplicas();
     run.command({ kind: "setGameDay", plan: crashes });
     run.runUntil(seconds(3.1));
-    expect(buildFrame(run.state, playback).gameDay).toEqual({ plan: crashes, nextAt: seconds(4), struck: 2 });
+    expect(buildFrame(run.state, playback).randomFaults).toEqual({ plan: crashes, nextAt: seconds(4), faultCount: 2 });
     run.command({ kind: "setGameDay", plan: undefined });
     expect(run.state.members.filter(({ alive }) => !alive)).toHaveLength(1);
     run.runUntil(seconds(8));
     expect(run.state.members.every(({ alive }) => alive)).toBe(true);
-    expect(buildFrame(run.state, playback).gameDay).toBeUndefined();
+    expect(buildFrame(run.state, playback).randomFaults).toBeUndefined();
   });
 
   it("skip the recovery if the user has already ended the fault", () => {

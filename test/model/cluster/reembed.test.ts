@@ -1,13 +1,13 @@
 // Migrating to another embedding model degrades recall while the models are mixed, and restores it at the end.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, clientIds, replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName, datasetForWorkload } from "../../../src/data/datasets/dataset.ts";
 import { toSearchQuery } from "../../../src/model/cluster/applyCommand.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";
-import { nearestOfTruth } from "../../../src/model/observers/groundTruth.ts";
+import { findTrueNearestItems } from "../../../src/model/observers/groundTruth.ts";
 import { attachMonitor, monitorOf, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
 import { recallNow } from "../../../src/model/observers/search/recallProbe.ts";
 import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
@@ -64,8 +64,8 @@ describe("re-embedding all items", () => {
       expect(recall()).toBeGreaterThan(0.2);
       run.runFor(seconds(6));
       expect(recall()).toBe(1);
-      const { customers } = monitorOf(run.state);
-      expect(customers?.counts.wrong).toBeGreaterThan(5);
+      const { answerCounts } = monitorOf(run.state);
+      expect(answerCounts?.counts.wrong).toBeGreaterThan(5);
     },
   );
 
@@ -80,7 +80,7 @@ describe("re-embedding all items", () => {
       const asked = datasetForWorkload({ dataset: "products", embedding: "letters" }).items[0]?.drafts[0];
       const values = asked?.embedding ?? new Float32Array();
       const query = toSearchQuery({ kind: "search", client: clientId(1), values, k: 5 }, run.state).query;
-      return nearestOfTruth(truth, query, 5).map(({ item }) => item.id);
+      return findTrueNearestItems(truth, query, 5).map(({ item }) => item.id);
     };
     const near = (content: DatasetContent) => {
       const { drafts = [] } = content.items[0] ?? {};
@@ -100,7 +100,7 @@ describe("re-embedding all items", () => {
     expect(recall()).toBeLessThan(0.8);
     run.runFor(seconds(6));
     expect(recall()).toBe(1);
-    expect(found()).toEqual(near(present(products.byMeaning, "the shop by meaning")));
+    expect(found()).toEqual(near(assertDefined(products.byMeaning, "the shop by meaning")));
   });
 
   it("explains how to add a client to a region that has none", () => {

@@ -1,5 +1,5 @@
 // Runs small scenarios with a controller, and keeps their events.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import { buildControllerPart } from "../../../src/model/observers/controller/controllerFrame.ts";
@@ -35,7 +35,7 @@ export function runWithController(actions: readonly object[], setup?: Setup) {
     events.filter(({ fact }) => fact.kind === kind).map(({ at, fact }) => ({ ...fact, second: toSeconds(at) }));
   return {
     ...result,
-    controller: present(buildControllerPart(result.state).controller, "a controller"),
+    controller: assertDefined(buildControllerPart(result.state).controller, "a controller"),
     eventsOf,
     acknowledgedBetween: (from: number, to: number) =>
       eventsOf("writeAcknowledged").filter(({ second }) => second >= from && second < to).length,

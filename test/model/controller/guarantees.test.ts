@@ -1,6 +1,6 @@
 // Each guarantee of a cluster with a controller has a run in which it holds, and a run in which its checker fires.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { CONTROLLER, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -71,9 +71,9 @@ describe("liveness and leader stability", () => {
     const run = withMonitor(new InlineRun(config, datasetByName("colours")));
     run.runUntil(seconds(2));
     for (const id of [1, 2].map(replicaId))
-      present(run.state.network.links.get(linkKey(id, CONTROLLER)), "a link").cut = true;
+      assertDefined(run.state.network.links.get(linkKey(id, CONTROLLER)), "a link").isDisconnected = true;
     run.runUntil(seconds(8));
-    const standings = [...present(monitorOf(run.state).verdicts, "verdicts").standings];
+    const standings = [...assertDefined(monitorOf(run.state).verdicts, "verdicts").statuses];
     expect(standings.filter(([, { brokenPromise }]) => brokenPromise).map(([name]) => name)).toEqual([
       "Liveness",
       "LeaderStability",

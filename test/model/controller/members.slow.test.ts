@@ -187,7 +187,7 @@ describe("a removed machine", () => {
       shards: { count: 1, machines: 5 },
       controller: SHARED,
     });
-    expect(controller.group).toMatchObject({ needed: 3, leader: undefined });
+    expect(controller.group).toMatchObject({ majoritySize: 3, leader: undefined });
   });
 });
 

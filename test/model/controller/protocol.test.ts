@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds, toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -60,8 +60,8 @@ describe("the in-sync set", () => {
     const { config } = compileWithController([], { cluster: { replicas: 3, mode: "quorum", writeQuorum: 2 } });
     const run = createRun({ config }, datasetByName("colours"));
     run.runUntil(seconds(1));
-    const leader = present(run.replicas.get(replicaId(1)), "the leader");
-    const session = present(hasLog(leader) ? leader.controller : undefined, "its session");
+    const leader = assertDefined(run.replicas.get(replicaId(1)), "the leader");
+    const session = assertDefined(hasLog(leader) ? leader.controller : undefined, "its session");
     expect(session.awaited).toEqual([1, 2]);
     session.request = { kind: "setInSync", inSync: [1, 2, 3].map(replicaId) };
     expect(() => run.runUntil(seconds(2))).toThrow("the leader does not wait for a replica");
@@ -162,7 +162,7 @@ describe("operations", () => {
 
   it("does not restart the last in-sync replica", () => {
     const run = runWithController([act(1, "crash", "r2"), act(2, "restartAll")]);
-    expect(run.state.group?.orders).toMatchObject([{ isBlocked: true, stopped: [] }]);
+    expect(run.state.group?.requests).toMatchObject([{ isBlocked: true, stopped: [] }]);
   });
 
   it("transfers the leadership before it removes the leader", () => {

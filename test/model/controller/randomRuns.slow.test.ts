@@ -1,7 +1,7 @@
 // Random faults and operator actions violate no guarantee, and the cluster recovers once the faults have ended.
 
 import { expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { micros, seconds } from "../../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -42,7 +42,7 @@ function runChecked(file: object) {
   const reportNow = measureRun(run, "", []);
   for (const command of commands) {
     run.runUntil(command.at);
-    run.take(command);
+    run.applyCommand(command);
   }
   run.runUntil(micros(until - seconds(4)));
   const acknowledged = run.clusters.map(({ state }) => state.counters.writesAcknowledged);
@@ -69,17 +69,17 @@ function expectRecovery(file: object): void {
       );
       expect(group.members.filter(({ status }) => status !== "up" && status !== "wiped" && !hasRemoved)).toEqual([]);
       expect(voting.length, "only the loss of a majority's disks or machines stops a controller for good").toBeLessThan(
-        group.needed,
+        group.majoritySize,
       );
       continue;
     }
-    const { inSync, members } = present(state.controller, "a controller").assignment;
+    const { inSync, members } = assertDefined(state.controller, "a controller").assignment;
     if (readControllerFacts(state)?.eligible.length === 0) {
       expect(inSync, "only the loss of every in-sync disk stops a cluster for good").toEqual([]);
       continue;
     }
     expect(isWriting[shard], "recent writes").toBe(true);
-    expect(state.group?.orders ?? [], "unfinished requests").toEqual([]);
+    expect(state.group?.requests ?? [], "unfinished requests").toEqual([]);
     expect(committedMembers(state)).toEqual(members);
     if (state.config.network.quality.loss === 0)
       expect(inSync).toHaveLength(replicasToAcknowledge(state.config.cluster, members.voters.length));

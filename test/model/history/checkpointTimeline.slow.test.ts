@@ -40,18 +40,18 @@ function inputsOf(seed: number): RunInputs {
 
 /** The externally visible state of a run. */
 function observableState({ state }: Run) {
-  const { now, counters, config, facts, members } = state;
+  const { now, counters, config, eventSequence, members } = state;
   const { leaderships } = monitorOf(state);
   const replicas = members.map(({ alive, status, disk }) => ({ alive, status, entries: disk.entries.length }));
   return {
     now,
     counters,
     config,
-    facts,
+    facts: eventSequence,
     leaderships,
     replicas,
     hash: hashText(state.hash),
-    verdicts: monitorOf(state).judged(state),
+    verdicts: monitorOf(state).listVerdicts(state),
   };
 }
 
@@ -59,7 +59,7 @@ function observableState({ state }: Run) {
 function travel(timeline: Timeline, until: Micros): void {
   const way = new Replay(timeline.inputs, dataset, until);
   way.advance(() => {
-    timeline.look(way.run);
+    timeline.checkpointIfDue(way.run);
     return false;
   });
 }
@@ -94,7 +94,7 @@ describe("a timeline", () => {
     travel(timeline, END);
     const way = timeline.replayTo(share(0.375));
     way.advance(() => {
-      timeline.look(way.run, way.to);
+      timeline.checkpointIfDue(way.run, way.to);
       return false;
     });
     // A copy is packed in the course of later calls.
@@ -118,7 +118,7 @@ describe("a timeline", () => {
     if (far === undefined) throw new Error("no checkpoint is far from the next one");
     const way = timeline.replayTo({ shard: 0, event: far });
     way.advance(() => {
-      timeline.look(way.run, way.to);
+      timeline.checkpointIfDue(way.run, way.to);
       return false;
     });
     expect(far - 20 - begins(far - 20)).toBeLessThanOrEqual(100);
@@ -157,7 +157,7 @@ describe("a timeline", () => {
     const at = share(0.5);
     const commands = [...inputs.commands.filter((timed) => timed.at <= at), { at, command: { kind: "heal" } as const }];
     const branch = { ...inputs, commands };
-    timeline.follow(branch);
+    timeline.switchInputs(branch);
     expect(timeline.size.checkpoints).toBeGreaterThan(0);
     expect(timeline.size.checkpoints).toBeLessThan(before);
     for (const to of [share(0.475), share(0.75), END]) {
@@ -191,10 +191,10 @@ describe("a timeline of branches", () => {
         let timeline = createCheckpointedTimeline(trunk, END);
         for (const { branch, at, leaves } of visits) {
           const inputs = branches[branch] ?? trunk;
-          const other = timeline.toward(inputs);
+          const other = timeline.forkFor(inputs);
           const way = other.replayTo(at);
           way.advance(() => {
-            other.look(way.run);
+            other.checkpointIfDue(way.run);
             return false;
           });
           expect(observableState(way.run)).toEqual(observableState(replay(inputs, dataset, at)));
@@ -211,12 +211,12 @@ describe("a timeline of branches", () => {
     const bough = branchOf(trunk, share(0.75), 77);
     const timeline = createCheckpointedTimeline(trunk, END);
     const whole = timeline.size.checkpoints;
-    const other = timeline.toward(bough);
+    const other = timeline.forkFor(bough);
     const { run } = other.replayTo(share(0.85));
     expect(run.state.now).toBeGreaterThan(share(0.5));
     expect(run.state.now).toBeLessThanOrEqual(share(0.75));
     expect(other.size.checkpoints).toBeLessThan(whole);
-    const back = other.toward(trunk);
+    const back = other.forkFor(trunk);
     expect(back.size.checkpoints).toBe(whole);
     expect(back.replayTo(END).run.state.now).toBeGreaterThan(share(0.85));
   });

@@ -1,6 +1,6 @@
 // Recording a chronicle does not affect the run, and gives the same events from any checkpoint and in any slices.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -35,7 +35,7 @@ function createCheckpointedTimeline(inputs: RunInputs, until: Micros): Timeline 
   const timeline = new Timeline(inputs, dataset, 400);
   const way = new Replay(inputs, dataset, until);
   way.advance(() => {
-    timeline.look(way.run);
+    timeline.checkpointIfDue(way.run);
     return false;
   });
   return timeline;
@@ -55,19 +55,23 @@ describe("a chronicle", () => {
     );
     expect(messages.filter(({ lost }) => lost !== undefined)).toHaveLength(state.counters.messagesDropped);
     expect(messages.filter(({ arrivedIn }) => arrivedIn !== undefined)).toHaveLength(state.counters.messagesDelivered);
-    expect(events.every(({ at }, place) => at >= present(events[Math.max(0, place - 1)], "an event").at)).toBe(true);
+    expect(events.every(({ at }, place) => at >= assertDefined(events[Math.max(0, place - 1)], "an event").at)).toBe(
+      true,
+    );
     const told = events.flatMap(({ facts }) => facts.map(({ sequence }) => sequence));
-    expect(told.at(-1)).toBe(state.facts.last);
+    expect(told.at(-1)).toBe(state.eventSequence.last);
     expect(told.every((sequence, at) => isNextFact(told[at - 1] ?? 0, sequence))).toBe(true);
   });
 
   it("names for every event the send, the command or the timer that caused it, all of them earlier", () => {
     const past = new ChronicleIndex(recordFromStart(chaos, seconds(20)));
     for (const event of past.chronicle.events) {
-      const causes = causesOf(past, event).map((id) => present(past.event(id), "a cause"));
+      const causes = causesOf(past, event).map((id) => assertDefined(past.event(id), "a cause"));
       expect(causes.every((cause) => past.isBefore(cause, event))).toBe(true);
       if (event.trigger.kind !== "message") continue;
-      expect(causes.map(({ id }) => id)).toContain(present(past.message(event.trigger.flight), "a message").sentIn);
+      expect(causes.map(({ id }) => id)).toContain(
+        assertDefined(past.message(event.trigger.messageId), "a message").sentIn,
+      );
     }
   });
 
@@ -77,7 +81,7 @@ describe("a chronicle", () => {
     const span: ChronicleSpan = { from: seconds(9), to: seconds(12), limit: LIMIT };
     const expected = straight.events.filter(({ at }) => at >= span.from && at < span.to);
     const plain = recordChronicle(timeline, span);
-    expect(plain.events).toEqual(expected.map((event) => ({ ...event, standing: event.standing })));
+    expect(plain.events).toEqual(expected.map((event) => ({ ...event, replicaState: event.replicaState })));
 
     const sliced = new ChronicleJob(timeline, span);
     let looks = 0;
@@ -102,25 +106,25 @@ describe("a chronicle", () => {
   });
 
   it("stops at its limit, says so, and says how far it came", () => {
-    const { events, isCut, to } = recordChronicle(new Timeline(chaos, dataset), {
+    const { events, isTruncated, to } = recordChronicle(new Timeline(chaos, dataset), {
       from: seconds(2),
       to: seconds(20),
       // The limit is checked between steps, and a step of this run ends here.
       limit: 62,
     });
     expect(events).toHaveLength(62);
-    expect(isCut).toBe(true);
+    expect(isTruncated).toBe(true);
     expect(to).toBe(events.at(-1)?.at);
   });
 
   it("shows messages that were under way when it begins, and replicas that were down", () => {
     const inputs = inputsOf([{ at: seconds(2), command: { kind: "crash", replicaId: r1 } }]);
-    const { messages, beginning } = recordChronicle(new Timeline(inputs, dataset), {
+    const { messages, initialStates } = recordChronicle(new Timeline(inputs, dataset), {
       from: micros(seconds(2) + 1),
       to: seconds(3),
       limit: LIMIT,
     });
-    expect(beginning.map(({ alive }) => alive)).toEqual([false, true, true]);
+    expect(initialStates.map(({ alive }) => alive)).toEqual([false, true, true]);
     expect(messages.some(({ sentAt, arrivedIn }) => sentAt <= seconds(2) && arrivedIn !== undefined)).toBe(true);
     const unheard = messages.filter(({ lost }) => lost?.reason === "down");
     expect(unheard.length).toBeGreaterThan(0);
@@ -132,11 +136,11 @@ describe("a chronicle", () => {
       recordFromStart(inputsOf([], { processingCost: millis(2), diskSync: millis(3) }), seconds(4)),
     );
     const { events } = past.chronicle;
-    const late = events.filter(({ continues }) => continues !== undefined);
+    const late = events.filter(({ continuesEvent }) => continuesEvent !== undefined);
     expect(late.length).toBeGreaterThan(20);
     for (const event of late) {
-      const first = present(past.event(event.continues), "what it finishes");
-      expect(first.who).toBe(event.who);
+      const first = assertDefined(past.event(event.continuesEvent), "what it finishes");
+      expect(first.actor).toBe(event.actor);
       expect(past.isBefore(first, event)).toBe(true);
     }
     const released = late.filter(({ trigger }) => trigger.kind === "timer" && trigger.timer === "release");
@@ -152,23 +156,25 @@ describe("a chronicle", () => {
     ] as const;
     const inputs = inputsOf(commands, { diskSync: millis(40) });
     const from = seconds(1.5);
-    const straight = new Map(recordFromStart(inputs, seconds(3)).events.map(({ id, continues }) => [id, continues]));
+    const straight = new Map(
+      recordFromStart(inputs, seconds(3)).events.map(({ id, continuesEvent }) => [id, continuesEvent]),
+    );
     const timeline = new Timeline(inputs, dataset, 20);
     const way = timeline.replayTo(seconds(3));
     way.advance(() => {
-      timeline.look(way.run);
+      timeline.checkpointIfDue(way.run);
       return false;
     });
     const late = recordChronicle(timeline, { from, to: seconds(3), limit: LIMIT });
-    const first = present(
+    const first = assertDefined(
       late.events.find(({ id }) => id > 0),
       "an event",
     ).id;
     const known = late.events.filter(({ id }) => id > 0 && (straight.get(id) ?? 0) >= first);
     expect(known.length).toBeGreaterThan(20);
-    for (const { id, continues } of late.events) {
+    for (const { id, continuesEvent } of late.events) {
       const isOlder = (straight.get(id) ?? first) < first;
-      if (!isOlder || continues !== undefined) expect(continues).toBe(straight.get(id));
+      if (!isOlder || continuesEvent !== undefined) expect(continuesEvent).toBe(straight.get(id));
     }
   });
 });

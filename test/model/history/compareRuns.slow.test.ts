@@ -1,7 +1,7 @@
 // Each compared run is identical to a direct replay of its inputs, and its metrics match the CLI report. Commands on
 // the leader target each run's own leader.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, micros, seconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
@@ -18,7 +18,7 @@ import {
   type ComparedRun,
   type ComparisonRequest,
   comparedSettingsOf,
-  inEveryMode,
+  settingsForEveryMode,
 } from "../../../src/model/protocol/comparison.ts";
 import { kindOfCluster, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
@@ -34,9 +34,9 @@ const dataset = datasetByName("colours");
 /** Each mode with a leader, and the rest of the settings as they are. */
 const EVERY_MODE = {
   kind: "settings",
-  columns: inEveryMode(DEFAULT_CLUSTER).filter((column) => kindOfCluster(column) === "led"),
+  columns: settingsForEveryMode(DEFAULT_CLUSTER).filter((column) => kindOfCluster(column) === "led"),
 } as const;
-const AT_REST = { playing: false, rate: 1 };
+const AT_REST = { isPlaying: false, rate: 1 };
 
 function inputsOf(commands: readonly TimedCommand[], seed = 47): RunInputs {
   const config = defaultRun(seed);
@@ -57,16 +57,16 @@ function computed(order: ComparisonRequest): RunComparer {
 }
 
 function compared(order: ComparisonRequest): readonly ComparedRun[] {
-  return present(computed(order).result, "the result");
+  return assertDefined(computed(order).result, "the result");
 }
 
 /** The frame of each run at time `at`. */
 function picturesOf(comparer: RunComparer, at: Micros): readonly Frame[] {
-  return comparer.pictures(at, AT_REST).map((frame) => present(frame, "a picture of a computed run"));
+  return comparer.pictures(at, AT_REST).map((frame) => assertDefined(frame, "a picture of a computed run"));
 }
 
 function named(runs: readonly ComparedRun[], name: string): ComparedRun {
-  return present(
+  return assertDefined(
     runs.find((run) => run.name === name),
     name,
   );
@@ -116,7 +116,7 @@ describe("modes compared from the playhead", () => {
   const span = { from: seconds(5.5), to: seconds(caseCount(25, 17)) };
   const order = { ...EVERY_MODE, inputs: inputsOf(darkSite), since: "here", ...span } as const;
   const comparer = computed(order);
-  const runs = present(comparer.result, "the result");
+  const runs = assertDefined(comparer.result, "the result");
 
   it("match direct replays that switch mode at the playhead", () => {
     expect(runs.map(({ name }) => name)).toEqual(["asynchronous", "quorum", "synchronous"]);
@@ -157,7 +157,7 @@ describe("modes compared from the playhead", () => {
   it("count only what happens after the playhead", () => {
     for (const { inputs, measures } of runs) {
       const [start, end] = [micros(span.from - 1), span.to].map((at) => replay(inputs, dataset, at).state);
-      const [before, behind] = [present(start, "the beginning"), present(end, "the end")];
+      const [before, behind] = [assertDefined(start, "the beginning"), assertDefined(end, "the end")];
       expect(measures.acknowledged).toBe(behind.counters.writesAcknowledged - before.counters.writesAcknowledged);
       expect(measures.lost).toBe(monitorOf(behind).lostWrites - monitorOf(before).lostWrites);
     }
@@ -220,11 +220,11 @@ describe("modes compared from the playhead", () => {
   it("give the same result in slices and report progress", () => {
     const other = new RunComparer(order, datasetByName);
     const shares: number[] = [];
-    while (!other.advance(() => true)) shares.push(other.share);
+    while (!other.advance(() => true)) shares.push(other.fractionDone);
     expect(other.result).toEqual(runs);
     expect(shares.length).toBeGreaterThan(20);
     expect(shares.every((share, position) => share >= (shares[position - 1] ?? 0) && share < 1)).toBe(true);
-    expect(other.share).toBe(1);
+    expect(other.fractionDone).toBe(1);
   });
 });
 
@@ -238,7 +238,7 @@ describe("changed columns", () => {
     "are computed alone; the others stay as they are, from %s",
     (since) => {
       const comparer = computed({ ...order, since });
-      const before = present(comparer.result, "the result");
+      const before = assertDefined(comparer.result, "the result");
       const known = comparer.choose(columns);
       // Unchanged columns keep their result objects. The changed one has no result yet.
       expect(known[0]).toBe(before[0]);
@@ -246,17 +246,17 @@ describe("changed columns", () => {
       expect(known[2]).toBe(before[2]);
       expect(comparer.result).toBeUndefined();
       expect(comparer.pictures(seconds(7), AT_REST).map((frame) => frame !== undefined)).toEqual([true, false, true]);
-      expect(comparer.share).toBe(0);
+      expect(comparer.fractionDone).toBe(0);
       const shares: number[] = [];
-      while (!comparer.advance(() => true)) shares.push(comparer.share);
+      while (!comparer.advance(() => true)) shares.push(comparer.fractionDone);
       expect(shares.every((share, position) => share >= (shares[position - 1] ?? 0) && share < 1)).toBe(true);
-      const now = present(comparer.result, "the result");
+      const now = assertDefined(comparer.result, "the result");
       expect([now[0] === before[0], now[2] === before[2]]).toEqual([true, true]);
       expect(now).toEqual(compared({ ...order, since, columns }));
       // Removing or reordering columns recomputes nothing.
       comparer.choose(columns.slice(1).reverse());
       expect(comparer.result).toEqual([now[2], now[1]]);
-      expect(comparer.share).toBe(1);
+      expect(comparer.fractionDone).toBe(1);
     },
   );
 });
@@ -318,7 +318,7 @@ describe("a command on the leader", () => {
     dataset,
     seconds(9),
   );
-  const second = present(monitorOf(after.state).lastLeader, "the next leader");
+  const second = assertDefined(monitorOf(after.state).lastLeader, "the next leader");
   const third = replicaId(6 - first - second);
   const commands: readonly TimedCommand[] = [
     { at: seconds(6), command: { kind: "crash", replicaId: first } },
@@ -340,19 +340,19 @@ describe("a command on the leader", () => {
     const aims = given.map(({ command }) => (command.kind === "aimed" ? command.aim : "by its id"));
     expect(aims).toEqual(["leader", "same", "by its id", "leader", "same"]);
     // In the mode that the run had anyway everything is as it was.
-    expect(named(runs, "quorum").aims).toEqual([
-      { at: seconds(6), verb: "crash", was: first, found: first },
-      { at: seconds(9), verb: "restart", was: first, found: first },
-      { at: seconds(12), verb: "crash", was: second, found: second },
-      { at: seconds(14), verb: "restart", was: second, found: second },
+    expect(named(runs, "quorum").targets).toEqual([
+      { at: seconds(6), action: "crash", originalTarget: first, target: first },
+      { at: seconds(9), action: "restart", originalTarget: first, target: first },
+      { at: seconds(12), action: "crash", originalTarget: second, target: second },
+      { at: seconds(14), action: "restart", originalTarget: second, target: second },
     ]);
   });
 
   it("keeps its target for follow-up commands after the playhead, and exports as a valid scenario", () => {
     const span = { from: seconds(7), to: seconds(11) };
     const runs = compared({ ...EVERY_MODE, inputs: inputsOf(commands), since: "here", ...span });
-    for (const { inputs, runHash, aims } of runs) {
-      expect(aims[0]).toEqual({ at: seconds(9), verb: "restart", was: first, found: first });
+    for (const { inputs, runHash, targets } of runs) {
+      expect(targets[0]).toEqual({ at: seconds(9), action: "restart", originalTarget: first, target: first });
       expect(replay(inputs, dataset, span.to).hash()).toBe(runHash);
       const file: unknown = JSON.parse(
         JSON.stringify(runToScenario(inputs, { title: undefined, at: span.to, speed: 1 })),
@@ -365,10 +365,10 @@ describe("a command on the leader", () => {
     const found = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => {
       const inputs = inputsOf([...commands], seed);
       const span = { from: micros(0), to: seconds(18) };
-      return compared({ ...EVERY_MODE, inputs, since: "beginning", ...span }).flatMap(({ aims }) => aims);
+      return compared({ ...EVERY_MODE, inputs, since: "beginning", ...span }).flatMap(({ targets }) => targets);
     });
     expect(found.length).toBeGreaterThan(5);
-    expect(found.some(({ was, found: other }) => other !== was)).toBe(true);
+    expect(found.some(({ originalTarget, target: other }) => other !== originalTarget)).toBe(true);
   });
 });
 
@@ -393,11 +393,11 @@ describe("a column of the other cluster type", () => {
     const told = convertRunToMode("leaderless", { ...open, commands: chosen }, span.from, []);
     const before = unled?.inputs.commands.filter(({ at }) => at <= span.from);
     expect({ ...unled?.inputs, commands: before }).toEqual(told);
-    expect(replay(present(unled, "the run").inputs, dataset, span.to).hash()).toBe(unled?.runHash);
+    expect(replay(assertDefined(unled, "the run").inputs, dataset, span.to).hash()).toBe(unled?.runHash);
 
     const led = compared({
       ...{ kind: "settings", inputs: told, since: "here", ...span },
-      columns: inEveryMode({ ...DEFAULT_CLUSTER, writeQuorum: 3, readQuorum: 1 }).filter(
+      columns: settingsForEveryMode({ ...DEFAULT_CLUSTER, writeQuorum: 3, readQuorum: 1 }).filter(
         (one) => kindOfCluster(one) === "led",
       ),
     });
@@ -412,11 +412,11 @@ describe("a column of the other cluster type", () => {
   it("applies its W and R from the playhead and targets the original run's leader", () => {
     const columns = [leaderless, { ...leaderless, readPolicy: "session" as const }, ...EVERY_MODE.columns.slice(0, 1)];
     const comparer = computed({ kind: "settings", columns, inputs: open, since: "here", ...span });
-    const [unled, same, led] = present(comparer.result, "the result");
+    const [unled, same, led] = assertDefined(comparer.result, "the result");
     // No read policy makes a difference there.
     expect(same).toBe(unled);
     expect(unled?.settings).toMatchObject({ mode: "leaderless", writeQuorum: 2, readQuorum: 2 });
-    expect(unled?.aims.map(({ was, found }) => [was, found])).toEqual([
+    expect(unled?.targets.map(({ originalTarget, target }) => [originalTarget, target])).toEqual([
       [replicaId(1), replicaId(1)],
       [replicaId(1), replicaId(1)],
     ]);
@@ -460,9 +460,9 @@ describe("a column of the other cluster type", () => {
     const columns = [leaderless, ...EVERY_MODE.columns.slice(0, 1)];
     const comparer = new RunComparer({ kind: "settings", columns, inputs: open, since, ...span }, datasetByName);
     const shares: number[] = [];
-    while (!comparer.advance(() => true)) shares.push(comparer.share);
+    while (!comparer.advance(() => true)) shares.push(comparer.fractionDone);
     expect(shares.every((share, position) => share >= (shares[position - 1] ?? 0) && share < 1)).toBe(true);
-    expect(comparer.share).toBe(1);
+    expect(comparer.fractionDone).toBe(1);
   });
 });
 
@@ -475,8 +475,8 @@ describe("independent runs", () => {
     const runs = compared({
       kind: "runs",
       runs: [
-        { name: "before", inputs: present(one, "inputs") },
-        { name: "after", inputs: present(other, "inputs") },
+        { name: "before", inputs: assertDefined(one, "inputs") },
+        { name: "after", inputs: assertDefined(other, "inputs") },
       ],
       ...span,
     });

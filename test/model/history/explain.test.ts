@@ -1,6 +1,6 @@
 // The "Why?" explanations for events in a Raft cluster, checked as the sentences that the user reads.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -37,19 +37,19 @@ function chronicleOf({ until, cluster, commands }: Story): WrittenChronicle {
 }
 
 function explained(written: WrittenChronicle, question: WhyQuestion): Explanation {
-  return present(explain(written, question), "something that happened").explanation;
+  return assertDefined(explain(written, question), "something that happened").explanation;
 }
 
 /** Explains the last event of the given kind. */
 function whyLast(written: WrittenChronicle, kind: ClusterEvent["fact"]["kind"]): Explanation {
   const event = written.events.findLast(({ facts }) => facts.some(({ fact }) => fact.kind === kind));
-  const { at, id } = present(event, `an event with ${kind}`);
+  const { at, id } = assertDefined(event, `an event with ${kind}`);
   return explained(written, { kind: "event", at, event: id });
 }
 
 /** Every sentence of an explanation, from what was asked to the last reason. */
 function sentences({ reason }: Explanation): readonly string[] {
-  const told = (step: Reason): readonly string[] => [describeClaim(step.claim, context), ...step.because.flatMap(told)];
+  const told = (step: Reason): readonly string[] => [describeClaim(step.claim, context), ...step.causes.flatMap(told)];
   return told(reason);
 }
 
@@ -77,7 +77,7 @@ describe("why", () => {
   });
 
   it("an event can be looked up by its sequence number", () => {
-    const elected = present(
+    const elected = assertDefined(
       killed.events.flatMap(({ facts }) => facts).findLast(({ fact }) => fact.kind === "leaderHeard"),
       "a follower that hears of a leader",
     );
@@ -149,15 +149,18 @@ describe("why", () => {
       to: seconds(3),
       limit: 1_000_000,
     });
-    const reads = story.events.flatMap(({ who, facts }) =>
+    const reads = story.events.flatMap(({ actor, facts }) =>
       facts.flatMap(({ at, sequence, fact }) => {
         if (fact.kind !== "answered" || fact.question !== "get") return [];
-        const { because } = explained(story, { kind: "fact", at, sequence }).reason;
+        const { causes } = explained(story, { kind: "fact", at, sequence }).reason;
         const asked = story.events.find(
           ({ trigger, ...event }) =>
-            event.who === who && event.at === at - fact.latency && trigger.kind === "ask" && trigger.what === "get",
+            event.actor === actor &&
+            event.at === at - fact.latency &&
+            trigger.kind === "ask" &&
+            trigger.operation === "get",
         )?.trigger;
-        const missed = because.flatMap(({ claim }) => (claim.kind === "unapplied" ? [claim.id] : []));
+        const missed = causes.flatMap(({ claim }) => (claim.kind === "unapplied" ? [claim.id] : []));
         return [{ asked: asked?.kind === "ask" ? asked.id : undefined, missed }];
       }),
     );
@@ -176,7 +179,7 @@ describe("why", () => {
       until: seconds(3),
       commands: [{ at: seconds(2), command: { kind: "cut", from: r1, to: r3 } }],
     });
-    const lost = present(
+    const lost = assertDefined(
       cut.messages.findLast((message) => message.lost !== undefined),
       "a lost message",
     );
@@ -207,7 +210,7 @@ describe("why", () => {
     });
 
     const firstLoss = () =>
-      present(
+      assertDefined(
         lost.events.flatMap(({ facts }) => facts).find(({ fact }) => fact.kind === "writeLost"),
         "a lost write",
       );
@@ -304,7 +307,7 @@ describe("why", () => {
       const writes = written.events.flatMap(({ facts }) =>
         facts.flatMap(({ fact }) => (fact.kind === "writeAcknowledged" ? [fact] : [])),
       );
-      const steps = (reason: Reason): readonly Reason[] => [reason, ...reason.because.flatMap(steps)];
+      const steps = (reason: Reason): readonly Reason[] => [reason, ...reason.causes.flatMap(steps)];
       const counts = writes.flatMap(({ version, operation: { id } }) => {
         const question = { kind: "unapplied", at: seconds(4), replicaId: r3, version, id } as const;
         return steps(explained(written, question).reason).flatMap(({ claim }) =>
@@ -312,8 +315,8 @@ describe("why", () => {
         );
       });
       const lost = written.messages.flatMap((each) => (each.from === r1 && each.to === r3 && each.lost) || []);
-      const byCommand = lost.map(({ by }) => lost.filter((other) => other.by === by).length);
-      expect(new Set(lost.map(({ by }) => by)).size).toBe(2);
+      const byCommand = lost.map(({ causedBy }) => lost.filter((other) => other.causedBy === causedBy).length);
+      expect(new Set(lost.map(({ causedBy }) => causedBy)).size).toBe(2);
       expect(counts.length).toBeGreaterThan(0);
       expect(Math.max(...counts)).toBeLessThanOrEqual(Math.max(...byCommand));
     });
@@ -324,8 +327,8 @@ describe("why", () => {
       until: seconds(4),
       commands: [{ at: seconds(2), command: { kind: "partition", groups: [[r3, clientId(3)]] } }],
     });
-    const newest = present(
-      stale.events.findLast(({ who, standing }) => who === r1 && standing !== undefined)?.standing,
+    const newest = assertDefined(
+      stale.events.findLast(({ actor, replicaState }) => actor === r1 && replicaState !== undefined)?.replicaState,
       "r1",
     );
     const ask = (version: typeof newest.logEnd, replicaId = r3) =>
@@ -349,11 +352,11 @@ describe("why", () => {
           until: seconds(4),
           commands: [{ at: seconds(2), command: { kind, replicaId: r2 } }],
         });
-        const { standing } = present(
-          written.events.findLast((event) => event.who === r1 && event.standing?.role === "leader"),
+        const { replicaState } = assertDefined(
+          written.events.findLast((event) => event.actor === r1 && event.replicaState?.role === "leader"),
           "the leader",
         );
-        const { logEnd: version } = present(standing, "its standing");
+        const { logEnd: version } = assertDefined(replicaState, "its standing");
         return sentences(explained(written, { kind: "unapplied", at: seconds(4), replicaId: r2, version, id: "p-1" }));
       };
       expect(told("crash")).toContain("You killed r2");
@@ -387,10 +390,10 @@ describe("why", () => {
       ],
     });
     const find = (kind: string) => written.events.find(({ facts }) => facts.some(({ fact }) => fact.kind === kind));
-    const { at, id } = present(find("electionStarted"), "an election");
+    const { at, id } = assertDefined(find("electionStarted"), "an election");
     expect(at > seconds(2), "it waited for queued work").toBe(factor > 1);
     expect(sentences(explained(written, { kind: "event", at, event: id })).slice(1)).toEqual(["You made r2 time out"]);
-    expect(written.events.every(({ standing }) => (standing?.term ?? 1) === 1)).toBe(preVote);
+    expect(written.events.every(({ replicaState }) => (replicaState?.term ?? 1) === 1)).toBe(preVote);
   });
 
   it("with pre-vote an election begins since others would vote", () => {
@@ -408,7 +411,7 @@ describe("why", () => {
     const config = { ...defaultRun(1), cluster: { ...DEFAULT_CLUSTER, initialLeader: r1 } };
     const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
     const late = recordChronicle(new Timeline(inputs, dataset), { from: seconds(3), to: seconds(4), limit: 10_000 });
-    const beat = present(
+    const beat = assertDefined(
       late.events.find(({ trigger }) => trigger.kind === "timer" && trigger.timer === "heartbeat"),
       "a heartbeat",
     );

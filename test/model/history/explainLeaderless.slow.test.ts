@@ -1,7 +1,7 @@
 // "Why?" explanations of lost writes and stale reads in a leaderless cluster match what happened, and their suggested
 // remedies work.
 import { afterAll, describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
@@ -52,18 +52,18 @@ function lostIn(inputs: RunInputs): ReadonlySet<number> {
 }
 
 function whyOf(chronicle: WrittenChronicle, { at, sequence }: ClusterEvent) {
-  return present(explain(chronicle, { kind: "fact", at, sequence }), "something that happened").explanation;
+  return assertDefined(explain(chronicle, { kind: "fact", at, sequence }), "something that happened").explanation;
 }
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;
 
 /** The claims of one kind in an explanation. */
 function claimsOf<Kind extends LeaderlessClaim["kind"]>(
-  { claim, because }: Reason,
+  { claim, causes }: Reason,
   kind: Kind,
 ): readonly ClaimOfKind<Kind>[] {
   const isIt = (one: Reason["claim"]): one is ClaimOfKind<Kind> => one.kind === kind;
-  return [...(isIt(claim) ? [claim] : []), ...because.flatMap((reason) => claimsOf(reason, kind))];
+  return [...(isIt(claim) ? [claim] : []), ...causes.flatMap((reason) => claimsOf(reason, kind))];
 }
 
 function remediesOf(reason: Reason): readonly Remedy["kind"][] {
@@ -94,26 +94,26 @@ describe("an acknowledged write lost to clock skew", () => {
         const { reason } = whyOf(chronicle, loss);
         const [older, newer, ...more] = claimsOf(reason, "stamped");
         expect(more).toEqual([]);
-        const [early, late] = [present(older, "the older write"), present(newer, "the newer write")];
+        const [early, late] = [assertDefined(older, "the older write"), assertDefined(newer, "the newer write")];
         expect([early.which, late.which]).toEqual(["older", "newer"]);
         expect(late.stamp).toBe(loss.fact.version.stamp?.at);
         expect(early.takenAt).toBeLessThan(late.takenAt);
         expect(early.stamp).toBeGreaterThanOrEqual(late.stamp);
-        for (const { who, takenAt, clockAhead } of [early, late]) {
+        for (const { actor, takenAt, clockAhead } of [early, late]) {
           const set = commands.findLast(
-            ({ at, command }) => at <= takenAt && "replicaId" in command && command.replicaId === who,
+            ({ at, command }) => at <= takenAt && "replicaId" in command && command.replicaId === actor,
           );
           expect(clockAhead).toBe(set?.command.kind === "clock" ? set.command.offset : 0);
         }
       }
       // Compare the explanation with the disks at the time of the last loss.
-      const last = present(losses.at(-1), "a loss");
+      const last = assertDefined(losses.at(-1), "a loss");
       const { state } = replay(inputs, CONTENDED_DATASET, last.at);
       const { reason } = whyOf(chronicle, last);
-      const [{ where, id }] = [present(claimsOf(reason, "outstamped")[0], "who keeps the older one")];
-      const [{ stamp }] = [present(claimsOf(reason, "stamped")[0], "the older write")];
+      const [{ where, id }] = [assertDefined(claimsOf(reason, "outstamped")[0], "who keeps the older one")];
+      const [{ stamp }] = [assertDefined(claimsOf(reason, "stamped")[0], "the older write")];
       const keeping = state.members.filter(
-        ({ disk }) => disk.peerDisk?.versions.get(id)?.at(-1)?.version.stamp?.at === stamp,
+        ({ disk }) => disk.leaderlessDisk?.versions.get(id)?.at(-1)?.version.stamp?.at === stamp,
       );
       expect(where).toEqual(keeping.map((member) => member.id));
     },
@@ -140,8 +140,8 @@ describe("an acknowledged write lost to clock skew", () => {
     const tail = recordChronicle(timeline, { from: seconds(1), to: END, limit: 1_000_000 });
     const [loss, ...more] = factsOf(tail, "writeLost");
     expect(more).toEqual([]);
-    const { at, sequence } = present(loss, "a loss");
-    const told = present(explain(tail, { kind: "fact", at, sequence }), "a loss");
+    const { at, sequence } = assertDefined(loss, "a loss");
+    const told = assertDefined(explain(tail, { kind: "fact", at, sequence }), "a loss");
     expect(claimsOf(told.explanation.reason, "outstamped")).toHaveLength(1);
     expect(told.isShort).toBe(true);
   });
@@ -187,8 +187,8 @@ describe("a stale answer", () => {
       expect(old.length).toBeGreaterThan(2);
       for (const { reason, missed } of old) {
         const [counted] = claimsOf(reason, "counted");
-        expect(counted?.who).toEqual(missed.who);
-        expect(missed.holders.filter((id) => missed.who.includes(id))).toEqual([]);
+        expect(counted?.actor).toEqual(missed.actor);
+        expect(missed.holders.filter((id) => missed.actor.includes(id))).toEqual([]);
         expect(remediesOf(reason)).toEqual([missed.wasRead ? "blockingRepair" : "overlap"]);
       }
       // Every stale read that a checker reported has an explanation.
@@ -241,8 +241,8 @@ describe("a stale answer", () => {
 });
 
 /** The lost messages that an explanation names. */
-function messagesLostIn({ claim, because }: Reason): readonly Extract<Reason["claim"], { readonly kind: "lost" }>[] {
-  return [...(claim.kind === "lost" ? [claim] : []), ...because.flatMap(messagesLostIn)];
+function messagesLostIn({ claim, causes }: Reason): readonly Extract<Reason["claim"], { readonly kind: "lost" }>[] {
+  return [...(claim.kind === "lost" ? [claim] : []), ...causes.flatMap(messagesLostIn)];
 }
 
 describe("other losses", () => {
@@ -254,7 +254,7 @@ describe("other losses", () => {
       { at: millis(2_200), command: { kind: "wipe", replicaId: r1 } },
     ];
     const chronicle = getChronicle(inputsOf({ seed: 1, cluster: { writeQuorum: 1, readQuorum: 1 } }, commands));
-    const loss = present(factsOf(chronicle, "writeLost")[0], "a loss");
+    const loss = assertDefined(factsOf(chronicle, "writeLost")[0], "a loss");
     expect(formatExplanation(whyOf(chronicle, loss), context)).toMatch(
       /^The acknowledged write of \w+ is lost, because r1 had it on disk when it was acknowledged with W = 1\. The replicated writes from r1 to r2, r3, r4 and r5 were lost, because you partitioned r1 and c1 from the rest\. r1 lost it when its disk was wiped\. You restarted r1 with an empty disk\. W = 2 would have prevented it\.$/,
     );
@@ -268,7 +268,7 @@ describe("other losses", () => {
     ];
     const leaderless = { tombstoneGrace: millis(600), hintedHandoff: false };
     const chronicle = getChronicle(inputsOf({ seed: 1, leaderless }, commands));
-    const back = present(
+    const back = assertDefined(
       factsOf(chronicle, "verdictBroken").find(
         ({ fact }) => fact.kind === "verdictBroken" && fact.name === "DeletedStaysDeleted",
       ),
@@ -289,7 +289,7 @@ describe("other losses", () => {
     );
     for (const { operation, version } of told) {
       const question = { kind: "unapplied", at: END, replicaId: r4, version, id: operation.id } as const;
-      const paragraph = formatExplanation(present(explain(chronicle, question), "a write").explanation, context);
+      const paragraph = formatExplanation(assertDefined(explain(chronicle, question), "a write").explanation, context);
       expect(paragraph).toMatch(
         /^r4 does not have the latest write of \w+, because the replicated write from r\d to r4 was lost/,
       );
@@ -322,7 +322,7 @@ describe("other losses", () => {
   const write = {
     kind: "write",
     client: c1,
-    draft: { kind: "delete", id: present(CONTENDED_DATASET.items[0], "an item").id },
+    draft: { kind: "delete", id: assertDefined(CONTENDED_DATASET.items[0], "an item").id },
   } as const;
   const slow = {
     latency: { kind: "uniform", low: seconds(2.1), high: seconds(2.2) },
@@ -362,6 +362,6 @@ describe("other losses", () => {
     const calm = { ...workload, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
     const chronicle = getChronicle({ modelVersion: MODEL_VERSION, config: { ...config, workload: calm }, commands });
     const [unknown] = factsOf(chronicle, "writeUnknown");
-    expect(formatExplanation(whyOf(chronicle, present(unknown, "an unknown write")), context)).toMatch(reason);
+    expect(formatExplanation(whyOf(chronicle, assertDefined(unknown, "an unknown write")), context)).toMatch(reason);
   });
 });

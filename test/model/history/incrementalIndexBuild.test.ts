@@ -58,7 +58,7 @@ describe("an index is built incrementally", () => {
     const measured = new MeasuredRun({
       name: "a",
       inputs,
-      was: [],
+      originalTargets: [],
       span: { from: seconds(1), to: END },
       run,
       timeline: new Timeline(inputs, dataset),
@@ -78,6 +78,6 @@ describe("an index is built incrementally", () => {
     expect(indexesProgress(run).done).toBeGreaterThanOrEqual(1_600);
     expect(isFarBehind({ done: CHECKS_PER_SLICE, total: most })).toBe(false);
     expect(run.hash()).toBe(expected);
-    expect(recording.result().isCut).toBe(false);
+    expect(recording.result().isTruncated).toBe(false);
   });
 });

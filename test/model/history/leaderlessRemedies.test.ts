@@ -84,9 +84,9 @@ function adviceIn(one: Case): ReadonlyMap<string, Remedy> {
     limit: 1_000_000,
   });
   const advice = new Map<string, Remedy>();
-  const note = ({ claim, because }: Reason) => {
+  const note = ({ claim, causes }: Reason) => {
     for (const remedy of claim.kind === "remedies" ? claim.remedies : []) advice.set(JSON.stringify(remedy), remedy);
-    because.forEach(note);
+    causes.forEach(note);
   };
   for (const { at, fact, sequence } of chronicle.events.flatMap(({ facts }) => facts)) {
     if (fact.kind !== "answered" && fact.kind !== "writeLost") continue;
@@ -111,7 +111,7 @@ function applyRemedy(one: Case, remedy: Remedy): Case {
     case "rightClocks":
       return { ...one, clocks: false };
     case "askBeforeWriting": {
-      const wide = remedy.overlap ? overlappingQuorums(cluster.replicaCount) : {};
+      const wide = remedy.quorumsOverlap ? overlappingQuorums(cluster.replicaCount) : {};
       return change({ ...wide, leaderless: { ...leaderless, askBeforeWriting: true } });
     }
     case "overlap":
@@ -121,7 +121,7 @@ function applyRemedy(one: Case, remedy: Remedy): Case {
       return change({ ...wide, leaderless: { ...leaderless, readRepair: "blocking" } });
     }
     case "moreCopies":
-      return change({ writeQuorum: remedy.copies });
+      return change({ writeQuorum: remedy.writeQuorum });
     case "longerMemory":
       return one;
   }
@@ -181,7 +181,11 @@ describe("a suggested remedy", () => {
       const one: Case = { seed: 1, cluster, ...onlyCuts };
       const sessions = cluster.leaderless.quorumOf === "all" ? "" : "InRegion";
       for (const wasRead of [false, true]) {
-        for (const remedy of readRemedies(cluster, r1, { by: r2, wasRead, copies: cluster.writeQuorum })) {
+        for (const remedy of readRemedies(cluster, r1, {
+          sourceReplica: r2,
+          wasRead,
+          writeQuorum: cluster.writeQuorum,
+        })) {
           advised += 1;
           const next = applyRemedy(one, remedy).cluster;
           expect(isPossible(next)).toBe(true);

@@ -37,10 +37,10 @@ function neededSums(quorum: number, apart: readonly number[]): ReadonlySet<numbe
     limit: 1_000_000,
   });
   const sums = new Set<number>();
-  const note = ({ claim, because }: Reason) => {
+  const note = ({ claim, causes }: Reason) => {
     const remedies = claim.kind === "remedies" ? claim.remedies : [];
     for (const remedy of remedies) if (remedy.kind === "overlap") sums.add(remedy.replicas);
-    because.forEach(note);
+    causes.forEach(note);
   };
   for (const { at, fact, sequence } of chronicle.events.flatMap(({ facts }) => facts)) {
     const why = fact.kind === "answered" ? explain(chronicle, { kind: "fact", at, sequence }) : undefined;

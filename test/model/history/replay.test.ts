@@ -1,7 +1,7 @@
 // A replay can stop immediately after one event, in exactly the state of the original run.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
-import { after, type Micros, micros, seconds } from "../../../src/base/units.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
+import { addTime, type Micros, micros, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import forgottenVote from "../../../src/data/scenarios/builtIn/forgotten-vote.json" with { type: "json" };
 import splitBrain from "../../../src/data/scenarios/builtIn/split-brain.json" with { type: "json" };
@@ -31,7 +31,7 @@ function live({ inputs, until }: ReturnType<typeof inputsOf>) {
   const run = withMonitor(
     new InlineRun(inputs.config, datasetByName(inputs.config.workload.dataset), "event", (at) => {
       const hash = at.hash();
-      for (const { name, count } of monitorOf(at.state).judged(at.state)) {
+      for (const { name, count } of monitorOf(at.state).listVerdicts(at.state)) {
         if (count > 0 && !broken.has(name)) broken.set(name, { hash, count });
       }
       hashes.push(hash);
@@ -42,11 +42,11 @@ function live({ inputs, until }: ReturnType<typeof inputsOf>) {
     run.command(command);
   }
   run.runUntil(until);
-  return { hashes, broken, verdicts: monitorOf(run.state).judged(run.state), state: run.state };
+  return { hashes, broken, verdicts: monitorOf(run.state).listVerdicts(run.state), state: run.state };
 }
 
 function momentOf({ at, sequence }: Verdict) {
-  return { at: present(at, "when it broke"), sequence: present(sequence, "the fact that told of it") };
+  return { at: assertDefined(at, "when it broke"), sequence: assertDefined(sequence, "the fact that told of it") };
 }
 
 const BREAKING = [
@@ -74,7 +74,7 @@ describe.each(BREAKING.slice(0, caseCount(3, 1)))("the first violation of each g
       expect(told.hashes).toContain(run.hash());
       expect(run.state.now).toBe(verdict.at);
       const now = monitorOf(run.state)
-        .judged(run.state)
+        .listVerdicts(run.state)
         .find(({ name }) => name === verdict.name);
       expect(now).toMatchObject({ at: verdict.at, sequence: verdict.sequence, count: first?.count });
     }
@@ -86,7 +86,7 @@ describe.each(BREAKING.slice(0, caseCount(3, 1)))("the first violation of each g
       const run = replay(inputs, dataset, { shard: 0, ...momentOf(verdict) });
       for (const timed of inputs.commands.slice(run.state.commands.length)) {
         run.runUntil(timed.at);
-        run.take(timed);
+        run.applyCommand(timed);
       }
       run.runUntil(scenario.until);
       expect(run.hash()).toBe(straight);
@@ -110,6 +110,6 @@ describe("a replay in slices", () => {
   it("stops just after the target time if the event never occurs", () => {
     const at = seconds(3);
     const run = replay(inputs, dataset, { shard: 0, at, sequence: Number.MAX_SAFE_INTEGER });
-    expect(run.state.now).toBe(after(at, micros(1)));
+    expect(run.state.now).toBe(addTime(at, micros(1)));
   });
 });

@@ -29,7 +29,11 @@ function inputsOf(seed: number, trouble = seed): RunInputs {
 }
 
 function observableState(run: Replay["run"]) {
-  const shards = run.clusters.map(({ state }) => ({ now: state.now, counters: state.counters, facts: state.facts }));
+  const shards = run.clusters.map(({ state }) => ({
+    now: state.now,
+    counters: state.counters,
+    eventSequence: state.eventSequence,
+  }));
   return { at: run.at, events: run.totalEvents, hash: run.hash(), shards };
 }
 
@@ -37,7 +41,7 @@ function createCheckpointedTimeline(inputs: RunInputs, until: Micros): Timeline 
   const timeline = new Timeline(inputs, tinyDataset, 600);
   const way = new Replay(inputs, tinyDataset, until);
   way.advance(() => {
-    timeline.look(way.run);
+    timeline.checkpointIfDue(way.run);
     return false;
   });
   return timeline;
@@ -67,7 +71,7 @@ describe("the timeline of a sharded cluster", () => {
       }
       const own = inputsOf(seed, seed + 100).commands.filter(({ at }) => at >= seconds(5));
       const branch = { ...inputs, commands: [...inputs.commands.filter(({ at }) => at < seconds(5)), ...own] };
-      timeline.follow(branch);
+      timeline.switchInputs(branch);
       const way = timeline.replayTo(END);
       expect(way.run.totalEvents).toBeGreaterThan(0);
       way.advance();
@@ -80,7 +84,7 @@ describe("the timeline of a sharded cluster", () => {
       ...inputsOf(2),
       commands: [{ at: seconds(2), command: { kind: "crash", replicaId: 3 } as never }],
     };
-    const after = Array.from({ length: inputs.config.shards?.count ?? 0 }, () => ({ event: 0, fact: 0 }));
+    const after = Array.from({ length: inputs.config.shards?.count ?? 0 }, () => ({ event: 0, lastSequence: 0 }));
     const way = new Replay(inputs, tinyDataset, { next: "leader", after, until: END });
     way.advance();
     const again = new Replay(inputs, tinyDataset, {

@@ -1,6 +1,6 @@
 // Vectors that a user enters are part of the commands and survive checkpoints.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { ChunkPool } from "../../../src/base/chunkPool.ts";
 import { clientId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
@@ -34,7 +34,7 @@ describe("a run with user-entered vectors", () => {
     });
     const [first, second] = standings.map((state) => {
       const { commands } = state;
-      const { item } = present(monitorOf(state).truth.truth.get("mine"), "what was written");
+      const { item } = assertDefined(monitorOf(state).truth.latestById.get("mine"), "what was written");
       return { command: commands[0], embedding: item?.embedding, payload: item?.payload };
     });
     expect(first?.payload).toEqual({ kind: "row", name: "mine", text: "mine" });
@@ -63,7 +63,7 @@ describe("a run with user-entered vectors", () => {
     }
     for (let at = 1.6; at < 5; at += 0.1) {
       run.runUntil(seconds(at));
-      timeline.look(run);
+      timeline.checkpointIfDue(run);
     }
     expect(timeline.size.checkpoints).toBeGreaterThanOrEqual(4);
     for (const at of [2, 4.85, 0.5, 1.55, 3.3].map(seconds)) {

@@ -20,13 +20,13 @@ it.each([3, 5, 7])("holds and is nearly tight for %i replicas", (replicas) => {
   run.state.observer = {
     replica: () => {},
     client: () => {},
-    sent: ({ from, to, message, sentAt }) => {
+    onSend: ({ from, to, message, sentAt }) => {
       if (message.kind !== "compareTrees") return;
       const pair = [from, to].sort().join();
       longest = Math.max(longest, sentAt - (lastAt.get(pair) ?? 0));
       lastAt.set(pair, sentAt);
     },
-    lost: () => {},
+    onMessageLost: () => {},
     fact: () => {},
   };
   run.runFor(seconds(300));

@@ -1,6 +1,6 @@
 // Both sides of a partition write the same item. Under every conflict rule, the replicas converge after it heals.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -14,7 +14,7 @@ const [r1, r2, r3, r4] = [1, 2, 3, 4].map(replicaId) as [ReplicaId, ReplicaId, R
 const west = [r1, r2, clientId(1)];
 
 /** The dimension of a colour embedding. */
-const DIMENSION = present(datasetByName("colours").items[0]?.drafts[0], "a draft").embedding.length;
+const DIMENSION = assertDefined(datasetByName("colours").items[0]?.drafts[0], "a draft").embedding.length;
 
 function vector(...first: readonly number[]): Float32Array {
   return Float32Array.from({ length: DIMENSION }, (_, at) => first[at] ?? 0);
@@ -48,10 +48,10 @@ function runPartitionedWrites(conflictRule: ConflictRule): {
   run.state.observer = {
     replica: () => undefined,
     client: () => undefined,
-    sent: ({ message }) => {
+    onSend: ({ message }) => {
       if (message.kind === "clientReply" && message.answer.kind === "answered") answers.push(message.answer.answer);
     },
-    lost: () => undefined,
+    onMessageLost: () => undefined,
     fact: () => undefined,
   };
   run.command({ kind: "search", client: clientId(2), values: vector(1, 1, 0), k: 4 });
@@ -61,7 +61,7 @@ function runPartitionedWrites(conflictRule: ConflictRule): {
 
 /** Names and embeddings of the shoe that a replica holds. */
 function shoesOf(run: InlineRun, id: ReplicaId): readonly string[] {
-  const { items } = present(run.replicas.get(id), "a replica").store;
+  const { items } = assertDefined(run.replicas.get(id), "a replica").store;
   return [...items.values()].flatMap(({ id: item, payload, embedding }) =>
     item.startsWith("shoe")
       ? [`${payload.name} ${[...embedding.values.slice(0, 3)].map((value) => value.toFixed(1)).join()}`]

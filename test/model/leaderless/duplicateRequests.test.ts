@@ -26,8 +26,8 @@ function stampsByRequest(run: InlineRun): ReadonlyMap<number, ReadonlySet<string
       }
     },
     client: () => undefined,
-    sent: () => undefined,
-    lost: () => undefined,
+    onSend: () => undefined,
+    onMessageLost: () => undefined,
     fact: () => undefined,
   };
   return stamps;

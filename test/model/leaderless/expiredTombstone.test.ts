@@ -22,7 +22,7 @@ it("reports no violation if the item is rewritten during the read", () => {
     ),
   );
   run.runUntil(seconds(30));
-  const judged = monitorOf(run.state).judged(run.state);
+  const judged = monitorOf(run.state).listVerdicts(run.state);
   expect(judged.find(({ name }) => name === "ReadYourWrites")).toMatchObject({ promised: true, count: 0 });
   expect(judged.filter(({ brokenPromise }) => brokenPromise)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // A leaderless cluster keeps its guarantees under random faults, and disabling any safeguard makes some seed violate
 // one.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -62,7 +62,7 @@ describe("a leaderless cluster", () => {
     let rightAnswers = 0;
     const wrongIn = (seed: number, confirmNeighbours: boolean) => {
       const { monitor } = runLeaderlessWithFaults({ seed, leaderless: { confirmNeighbours }, searchesPerSecond: 60 });
-      const { right, outdated, missing, ghost } = present(monitor.customers, "customers").counts;
+      const { right, outdated, missing, ghost } = assertDefined(monitor.answerCounts, "customers").counts;
       rightAnswers += right;
       return outdated + missing + ghost;
     };

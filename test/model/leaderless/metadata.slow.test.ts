@@ -43,12 +43,12 @@ function play(file: object) {
       fact: (event) => void events.push(event),
       replica: nothing,
       client: nothing,
-      sent: nothing,
-      lost: nothing,
+      onSend: nothing,
+      onMessageLost: nothing,
     };
   for (const timed of commands) {
     run.runUntil(timed.at);
-    run.take(timed);
+    run.applyCommand(timed);
   }
   run.runUntil(until);
   const listTimes = (kind: ClusterEvent["fact"]["kind"], from = 0, to = 100) =>
@@ -58,7 +58,7 @@ function play(file: object) {
   return {
     listTimes,
     writes: (from: number, to: number) => listTimes("writeAcknowledged", from, to).length > 0,
-    verdicts: run.clusters.flatMap(({ state }) => monitorOf(state).judged(state)),
+    verdicts: run.clusters.flatMap(({ state }) => monitorOf(state).listVerdicts(state)),
     agrees: run.clusters.every(
       ({ replicas }) => new Set([...replicas.values()].map(({ store }) => store.digest.low)).size === 1,
     ),
@@ -149,7 +149,7 @@ describe.each([
     expect((await runScenarioOverChannels(scenario)).report.runHash).toBe(runScenario(scenario).report.runHash);
     const inputs = { modelVersion: MODEL_VERSION, config: scenario.config, commands: scenario.commands };
     const content = await sessionToRunContent(await openPausedSession(inputs, seconds(8)));
-    expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.place.hash);
+    expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.moment.hash);
   });
 
   it("keeps its guarantees under random actions", () => {

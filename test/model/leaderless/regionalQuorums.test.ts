@@ -1,7 +1,7 @@
 // Regional quorums give guarantees within a region, but not across regions.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { whyNotGuaranteedLeaderless } from "../../../src/model/checkers/leaderlessGuarantees.ts";
@@ -52,7 +52,7 @@ describe("regional quorums", () => {
       const end = runLeaderlessWithFaults({ seed, cluster, leaderless: region });
       if (!areReplicasEqual(end)) wrong.push(`seed ${seed}: replicas differ`);
       for (const name of listViolatedGuarantees(end)) wrong.push(`seed ${seed}: ${name}`);
-      const judged = end.monitor.judged(end.run.state);
+      const judged = end.monitor.listVerdicts(end.run.state);
       const promised = judged.filter((verdict) => verdict.promised).map(({ name }) => name);
       expect(promised).toEqual(expect.arrayContaining([...REGIONAL_GUARANTEES, "AcknowledgedWritesKept"]));
       expect(promised).not.toContain("FreshReads");
@@ -86,7 +86,7 @@ describe("regional quorums", () => {
     const config = leaderlessTestConfig({ seed: 3, cluster, leaderless: region });
     const rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
     const run = new InlineRun({ ...config, workload: { ...config.workload, ...rates } }, CONTENDED_DATASET);
-    const { payload, embedding: values } = present(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
+    const { payload, embedding: values } = assertDefined(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
     for (const id of [4, 6]) run.command({ kind: "crash", replicaId: replicaId(id) });
     for (const client of [1, 2]) {
       run.command({
@@ -113,7 +113,7 @@ describe("regional quorums", () => {
   it("do not guarantee fresh reads until earlier writes have reached all replicas", () => {
     const { run, monitor } = runLeaderlessWithFaults({ seed: 1, cluster, leaderless: { readRepair: "blocking" } });
     const why = () => {
-      const judged = monitor.judged(run.state).find(({ name }) => name === "FreshReadsInRegion");
+      const judged = monitor.listVerdicts(run.state).find(({ name }) => name === "FreshReadsInRegion");
       return judged?.withdrawnBy;
     };
     expect(why()).toBeUndefined();

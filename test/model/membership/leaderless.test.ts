@@ -50,7 +50,7 @@ const QUIET: Command = { kind: "setRates", rates: { writesPerSecond: 0, readsPer
 
 function withdrawalReason({ run: { state } }: MembershipRun, wanted: string): string | undefined {
   return monitorOf(state)
-    .judged(state)
+    .listVerdicts(state)
     .find(({ name }) => name === wanted)?.withdrawnBy;
 }
 
@@ -60,7 +60,7 @@ describe("without a leader", () => {
       .at(0.5, partitionInto([r3]))
       .at(2, QUIET, { kind: "heal" });
     group.at(2, { kind: "changeMembers", voters: [r4, r5, r6] }).at(10);
-    expect([group.voters, group.lost, group.run.state.group?.left.length]).toEqual([[r4, r5, r6], 0, 3]);
+    expect([group.voters, group.lost, group.run.state.group?.departed.length]).toEqual([[r4, r5, r6], 0, 3]);
     expect([group.broken.filter((name) => name === "FreshReads"), withdrawalReason(group, "FreshReads")]).toEqual([
       [],
       "",
@@ -130,14 +130,14 @@ describe("without a leader", () => {
       const group = runMembershipFuzz(seed, 20, config);
       const { state } = group.at(group.run.state.now / 1e6 + 6).run;
       const found = [...group.brokenPromises];
-      if ((state.group?.orders.length ?? 0) > 0) found.push("an order has not ended");
+      if ((state.group?.requests.length ?? 0) > 0) found.push("an order has not ended");
       if (new Set(remainingReplicas(state).map(({ status }) => status.digest.low)).size > 1)
         found.push("members differ");
       if (seed % caseCount(10, 2) === 0) {
         const again = new InlineRun(config, tinyDataset, "window");
         for (const { at, ...next } of state.commands) {
           again.runUntil(at);
-          again.take(next);
+          again.applyCommand(next);
         }
         again.runUntil(state.now);
         if (again.hash() !== group.run.hash()) found.push("another hash");

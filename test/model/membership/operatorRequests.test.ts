@@ -29,8 +29,8 @@ const groupOf = (parts: Partial<CheckedRunOptions> = {}) => new MembershipRun(me
 const ADD: Command = { kind: "addReplica" };
 
 function frameOf({ run: { state } }: MembershipRun) {
-  const travelled = { end: state.now, fact: state.facts.last, branch: 0 };
-  return buildFrame(state, { runId: 1, playing: true, playbackRate: 1, reachedRate: 1, failure: undefined, travelled });
+  const extent = { end: state.now, lastSequence: state.eventSequence.last, branch: 0 };
+  return buildFrame(state, { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent });
 }
 
 describe("a membership request", () => {
@@ -68,7 +68,7 @@ describe("a membership request", () => {
     const group = groupOf({ rules: { learnersFirst: false } }).at(1, createKillCommand(r3));
     group.at(2, { kind: "replaceReplica", replicaId: r3 }).at(3);
     expect(group.facts("orderEnded").map(({ how }) => how)).toEqual(["refused", "refused"]);
-    expect([group.voters, group.run.state.group?.left]).toEqual([replicaIds(3), [r4]]);
+    expect([group.voters, group.run.state.group?.departed]).toEqual([replicaIds(3), [r4]]);
   });
 
   it("gives a replacement the region and the links of the replaced", () => {
@@ -111,7 +111,7 @@ describe("overlapping requests", () => {
       .at(1.501, createKillCommand(r2))
       .at(3, { kind: "replaceReplica", replicaId: r2 })
       .at(9);
-    expect([group.voters, group.run.state.group?.orders]).toEqual([[r1, r3, r4], []]);
+    expect([group.voters, group.run.state.group?.requests]).toEqual([[r1, r3, r4], []]);
   });
 
   it("a cancellation that would leave no voter is rejected, as is making a joining replica leader", () => {
@@ -152,7 +152,7 @@ describe("W and R", () => {
       .at(1, ADD, ADD, ADD)
       .at(3);
     const kept = monitorOf(group.run.state)
-      .judged(group.run.state)
+      .listVerdicts(group.run.state)
       .find(({ name }) => name === "AcknowledgedWritesKept");
     expect(kept?.withdrawnBy).toBe("W=3, below a majority");
   });
@@ -173,10 +173,10 @@ describe("a cluster whose original members have all been replaced", () => {
       const workload = { readsPerSecond: 30 };
       const group = groupOf({ cluster: { membershipChange, readPolicy: "quorum" }, workload });
       group.at(1, { kind: "changeMembers", voters: [r4, r5, r6] }).at(5);
-      expect([group.lost, group.broken, group.run.state.group?.left.length]).toEqual([0, [], 3]);
+      expect([group.lost, group.broken, group.run.state.group?.departed.length]).toEqual([0, [], 3]);
       expect(group.saved(4, 5)).toBeGreaterThan(38);
       expect(group.facts("answered").filter(({ when }) => when > seconds(4)).length).toBeGreaterThan(28);
-      expect(frameOf(group).clients.map(({ home }) => home > r3)).toEqual([true, true, true]);
+      expect(frameOf(group).clients.map(({ homeReplica }) => homeReplica > r3)).toEqual([true, true, true]);
     },
   );
 });
@@ -220,7 +220,7 @@ describe("a majority that is gone permanently", () => {
 describe("a frame", () => {
   it("includes each replica's membership status only after the first request", () => {
     const group = groupOf().at(1);
-    expect(frameOf(group).group).toBeUndefined();
+    expect(frameOf(group).membership).toBeUndefined();
     group
       .at(1, createKillCommand(r3), { kind: "removeReplica", replicaId: r3 })
       .at(1.5, { kind: "replaceReplica", replicaId: r2 });
@@ -234,7 +234,7 @@ describe("a frame", () => {
       "learner",
       "newcomer",
     ]);
-    expect(frame.group?.orders).toMatchObject([{ joining: [r5] }, { joining: [replicaId(6)] }]);
+    expect(frame.membership?.requests).toMatchObject([{ joining: [r5] }, { joining: [replicaId(6)] }]);
     expect(frame.replicas[1]?.lag).toBe(ZERO);
   });
 });

@@ -1,7 +1,7 @@
 // Reproduces published claims about membership changes.
 // Titles number the claims; test/real/results/published.md has the sources.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -119,7 +119,7 @@ describe("safety", () => {
   it("4: a second change is written only when the first is committed", () => {
     const group = groupOf().at(1, ADD_VOTER, ADD_VOTER).at(3);
     const [first, second] = group.facts("membersWritten");
-    expect(second?.when).toBeGreaterThanOrEqual(present(group.facts("membersCommitted")[0], "a commit").when);
+    expect(second?.when).toBeGreaterThanOrEqual(assertDefined(group.facts("membersCommitted")[0], "a commit").when);
     expect([first, second].map((one) => one?.configuration.members.voters.length)).toEqual([4, 5]);
   });
 
@@ -168,7 +168,7 @@ describe("availability", () => {
         .at(1.1, createKillCommand(r3))
         .at(6);
     const voter = after(ADD_VOTER);
-    const copy = bytesOfDisk({ ...present(voter.run.state.members[3], "r4").disk, entries: [] }) / BANDWIDTH;
+    const copy = bytesOfDisk({ ...assertDefined(voter.run.state.members[3], "r4").disk, entries: [] }) / BANDWIDTH;
     expect(toSeconds(voter.longestPause(1, 6)) / copy).toBeGreaterThan(0.85);
     expect(toSeconds(voter.longestPause(1, 6)) / copy).toBeLessThan(1.15);
     expect(after(ADD).longestPause(1, 6)).toBeLessThan(millis(150));
@@ -240,7 +240,7 @@ describe("availability", () => {
     expect(refused.longestPause(2, 5)).toBeLessThan(millis(100));
     expect(after(ADD_VOTER, false).saved(2.1, 5)).toBe(0);
     const learner = after(ADD, false);
-    expect([learner.longestPause(2, 5) < millis(100), learner.run.state.group?.left]).toEqual([true, [r4]]);
+    expect([learner.longestPause(2, 5) < millis(100), learner.run.state.group?.departed]).toEqual([true, [r4]]);
   });
 
   it("12: a fourth voter that never started can be removed after a death only where changes count once written", () => {

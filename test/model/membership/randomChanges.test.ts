@@ -37,14 +37,14 @@ describe("random membership changes", () => {
     for (const seed of seeds(caseCount(60, 1))) {
       const { run } = runMembershipFuzz(seed);
       const { commands, now } = run.state;
-      let again: Pick<InlineRun, "runUntil" | "take" | "hash"> = new InlineRun(
+      let again: Pick<InlineRun, "runUntil" | "applyCommand" | "hash"> = new InlineRun(
         randomMembershipConfig(seed),
         tinyDataset,
         "window",
       );
       for (const [number, { at, ...next }] of commands.entries()) {
         again.runUntil(at);
-        again.take(next);
+        again.applyCommand(next);
         if (number === 15 && again instanceof InlineRun) again = copyRun(again, tinyDataset);
       }
       again.runUntil(now);

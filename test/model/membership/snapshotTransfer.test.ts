@@ -1,6 +1,6 @@
 // A pipelined snapshot transfer is limited only by bandwidth and does not trigger an election.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
@@ -20,7 +20,7 @@ function wiped(line: Partial<LinkQuality>, copying: ClusterConfig["copying"], un
   const group = new MembershipRun(config, datasetByName("products"));
   const quality = { ...DEFAULT_NETWORK.quality, ...line };
   group.at(1, { kind: "setLink", from: r1, to: r3, quality }, { kind: "wipe", replicaId: r3 }).at(until);
-  const { disk } = present(group.run.state.members[2], "r3");
+  const { disk } = assertDefined(group.run.state.members[2], "r3");
   const [installed] = group.facts("snapshotInstalled");
   return { group, took: installed && toSeconds(installed.when) - 1, bytes: bytesOfDisk({ ...disk, entries: [] }) };
 }

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import { after, type Micros, micros, millis } from "../../../src/base/units.ts";
+import { addTime, type Micros, micros, millis } from "../../../src/base/units.ts";
 import { createLink, lookaheadOf, type OutgoingMessage, transmit } from "../../../src/model/network/link.ts";
 import type { LinkQuality } from "../../../src/model/protocol/config/config.ts";
 
@@ -41,7 +41,7 @@ describe("latency", () => {
 
   it("is never below the minimum that the lookahead relies on", () => {
     const instant = quality({ latency: { kind: "constant", value: micros(0) } });
-    for (const { sentAt, arriveAt } of send(50, instant)) expect(arriveAt).toBe(after(sentAt, minimum));
+    for (const { sentAt, arriveAt } of send(50, instant)) expect(arriveAt).toBe(addTime(sentAt, minimum));
     expect(lookaheadOf(instant, minimum)).toBe(minimum);
     expect(lookaheadOf(quality(), minimum)).toBe(millis(10));
   });
@@ -51,7 +51,7 @@ describe("latency", () => {
     fc.assert(
       fc.property(fc.nat(), share, share, share, (seed, loss, duplication, reordering) => {
         for (const { sentAt, arriveAt, copyArrivesAt } of send(20, quality({ loss, duplication, reordering }), seed)) {
-          const soonest: Micros = after(sentAt, millis(10));
+          const soonest: Micros = addTime(sentAt, millis(10));
           expect(arriveAt).toBeGreaterThanOrEqual(soonest);
           expect(copyArrivesAt ?? soonest).toBeGreaterThanOrEqual(soonest);
         }
@@ -90,7 +90,7 @@ describe("order", () => {
 describe("loss and duplication", () => {
   it("occur at about the configured rates", () => {
     const sent = send(4_000, quality({ loss: 0.2, duplication: 0.3 }));
-    const arrived = sent.filter(({ lost }) => !lost);
+    const arrived = sent.filter(({ isLost }) => !isLost);
     expect(arrived.length / 4_000).toBeCloseTo(0.8, 1);
     const copies = arrived.filter(({ copyArrivesAt }) => copyArrivesAt !== undefined);
     expect(copies.length / arrived.length).toBeCloseTo(0.3, 1);
@@ -98,9 +98,9 @@ describe("loss and duplication", () => {
 
   it("a disconnected link drops messages but reports when they would have arrived", () => {
     const link = createLink(1, r1, r2);
-    link.cut = true;
-    const { lost, arriveAt } = transmit(link, quality(), minimum, sending(millis(5)));
-    expect(lost).toBe(true);
+    link.isDisconnected = true;
+    const { isLost, arriveAt } = transmit(link, quality(), minimum, sending(millis(5)));
+    expect(isLost).toBe(true);
     expect(arriveAt).toBeGreaterThanOrEqual(millis(15));
   });
 });

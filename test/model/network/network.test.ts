@@ -21,11 +21,13 @@ const [c1, c2] = [clientId(1), clientId(2)];
 
 /** The links that carry nothing, by name. */
 function cuts(network: Network): readonly string[] {
-  return [...network.links.values()].filter(({ cut }) => cut).map(({ from, to }) => `${nameOf(from)}>${nameOf(to)}`);
+  return [...network.links.values()]
+    .filter(({ isDisconnected }) => isDisconnected)
+    .map(({ from, to }) => `${nameOf(from)}>${nameOf(to)}`);
 }
 
 function isCut(network: Network, from: Address, to: Address): boolean | undefined {
-  return network.links.get(linkKey(from, to))?.cut;
+  return network.links.get(linkKey(from, to))?.isDisconnected;
 }
 
 describe("links", () => {

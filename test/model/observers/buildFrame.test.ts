@@ -14,11 +14,11 @@ import { aCluster, constant, type TestCluster } from "../../support/testCluster.
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const playback = {
   runId: 1,
-  playing: true,
+  isPlaying: true,
   playbackRate: 1,
-  reachedRate: 1,
+  actualRate: 1,
   failure: undefined,
-  travelled: { end: ZERO, fact: 0, branch: 0 },
+  extent: { end: ZERO, lastSequence: 0, branch: 0 },
 };
 
 function frameOf(cluster: TestCluster): Frame {
@@ -44,7 +44,7 @@ describe("receipts", () => {
     const copies: string[] = [];
     for (let step = 0; step < 12; step += 1) {
       const [receipt] = frameOf(c).receipts;
-      const line = `${receipt?.outcome} ${receipt?.copies.length} of 3`;
+      const line = `${receipt?.outcome} ${receipt?.storedOn.length} of 3`;
       if (copies[copies.length - 1] !== line) copies.push(line);
       c.runFor(millis(5));
     }
@@ -65,7 +65,7 @@ describe("receipts", () => {
     c.runFor(seconds(2));
     c.heal();
     c.runFor(seconds(1));
-    expect(frameOf(c).receipts[0]).toMatchObject({ outcome: "lost", copies: [], rolledBack: [r1] });
+    expect(frameOf(c).receipts[0]).toMatchObject({ outcome: "lost", storedOn: [], rolledBack: [r1] });
   });
 });
 
@@ -76,22 +76,22 @@ describe("strips and doomed entries", () => {
     for (const name of ["a", "b"]) c.upsert(r1, name);
     c.runFor(millis(100));
     const before = frameOf(c);
-    expect(replicaOf(before, 1).strip).toHaveLength(STRIP_LENGTH);
+    expect(replicaOf(before, 1).logCells).toHaveLength(STRIP_LENGTH);
     expect(
       replicaOf(before, 1)
-        .strip.map((cell) => cell.term)
+        .logCells.map((cell) => cell.term)
         .slice(0, 4),
     ).toEqual([1, 1, 1, 0]);
     expect(
       replicaOf(before, 2)
-        .strip.map((cell) => cell.term)
+        .logCells.map((cell) => cell.term)
         .slice(0, 4),
     ).toEqual([1, 0, 0, 0]);
     expect(replicaOf(before, 1).doomedCount).toBe(0);
     c.runUntil(() => c.leader() !== r1, { within: seconds(2) });
     const after = replicaOf(frameOf(c), 1);
     expect(after.doomedCount).toBe(2);
-    expect(after.strip.map((cell) => cell.doomed).slice(0, 4)).toEqual([false, true, true, false]);
+    expect(after.logCells.map((cell) => cell.isDoomed).slice(0, 4)).toEqual([false, true, true, false]);
   });
 });
 
@@ -183,8 +183,8 @@ describe("the outbox", () => {
       r2,
     ]);
     expect(frame.flights.some(({ to, lostAt }) => to === r3 && lostAt !== undefined)).toBe(true);
-    expect(frame.cuts).toContainEqual({ from: r1, to: r3 });
-    expect(frame.clients.map(({ clientId: id, home }) => [id, home])).toEqual(
+    expect(frame.disconnectedLinks).toContainEqual({ from: r1, to: r3 });
+    expect(frame.clients.map(({ clientId: id, homeReplica }) => [id, homeReplica])).toEqual(
       [1, 2, 3].map((n) => [clientId(n), replicaId(n)]),
     );
   });

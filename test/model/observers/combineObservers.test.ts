@@ -5,11 +5,11 @@ import { combineObservers, type Observer } from "../../../src/model/observers/co
 describe("combined observers", () => {
   it("keep their order when they are combined again, and the inner combination stays as it was", () => {
     const heard: string[] = [];
-    const listen = (name: string): Observer => ({ second: () => heard.push(name) });
+    const listen = (name: string): Observer => ({ onSecond: () => heard.push(name) });
     const inner = combineObservers([listen("b"), {}, listen("c")]);
     const outer = combineObservers([listen("a"), inner, combineObservers([]), combineObservers([listen("d")])]);
-    outer.second?.(ZERO);
-    inner.second?.(ZERO);
+    outer.onSecond?.(ZERO);
+    inner.onSecond?.(ZERO);
     expect(heard).toEqual(["a", "b", "c", "d", "b", "c"]);
   });
 });

@@ -2,7 +2,7 @@
 // and is acknowledged once it is committed and on W replicas.
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
 import type { ReplicaState } from "../../../src/model/replica/state.ts";
 import { step } from "../../../src/model/replica/step.ts";
@@ -106,10 +106,10 @@ describe("synchronous mode with degrading enabled", () => {
 
   it("becomes asynchronous while a follower is unresponsive", () => {
     const leader = aLeaderOfFive(cluster);
-    const at = after(soon, millis(301));
+    const at = addTime(soon, millis(301));
     for (const id of [r2, r3, r4]) step(leader, received(id, accepted(1, 1)), at);
     expect(reported(step(leader, timerFired("heartbeat"), at).effects)).toEqual([]);
-    expect(leader.degraded).toBe(true);
+    expect(leader.isDegraded).toBe(true);
     expect(answers(step(leader, received(c1, writeRequest(7)), at).effects)).toHaveLength(1);
   });
 
@@ -119,7 +119,7 @@ describe("synchronous mode with degrading enabled", () => {
     step(leader, timerFired("heartbeat"), at);
     step(leader, received(c1, writeRequest(7)), at);
     for (const id of [r2, r3, r4]) step(leader, received(id, accepted(1, 2)), at);
-    expect(leader.degraded).toBe(true);
+    expect(leader.isDegraded).toBe(true);
     const { effects } = step(leader, received(r5, accepted(1, 2)), at);
     expect(reported(effects)).toContainEqual({ kind: "degraded", on: false });
     expect(answers(step(leader, received(c1, writeRequest(8)), at).effects)).toEqual([]);

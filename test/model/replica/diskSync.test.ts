@@ -1,7 +1,7 @@
 // What a replica with a slow disk may confirm before and after a sync completes.
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { after, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { applyDiskChange, damageRecord, loseUnsynced } from "../../../src/model/cluster/disk.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
@@ -107,9 +107,9 @@ describe("a candidate whose disk takes 100 ms", () => {
   it("leads at once with the votes of a majority, its own among them", () => {
     const candidate = aFollower({ id: r1, cluster: slow });
     const from = candidate.electionDeadline;
-    const asked = sentUntil(candidate, after(from, millis(1)));
+    const asked = sentUntil(candidate, addTime(from, millis(1)));
     expect(asked.map(({ message }) => message.kind)).toEqual(["requestVote", "requestVote"]);
-    sentUntil(candidate, after(from, millis(60)), [[toMillis(from) + 20, received(r2, voteGranted(1))]]);
+    sentUntil(candidate, addTime(from, millis(60)), [[toMillis(from) + 20, received(r2, voteGranted(1))]]);
     expect(candidate.role).toBe("leader");
   });
 });
@@ -176,8 +176,8 @@ describe("a snapshot for a slow disk", () => {
     run.state.observer = {
       replica: () => {},
       client: () => {},
-      sent: ({ message }) => void sent.push(message),
-      lost: () => {},
+      onSend: ({ message }) => void sent.push(message),
+      onMessageLost: () => {},
       fact: () => {},
     };
     run.command({ kind: "wipe", replicaId: r3 });

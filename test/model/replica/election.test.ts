@@ -1,7 +1,7 @@
 // Raft section 5.2 (leader election), 5.1 (terms) and 5.4.1 (election restriction); thesis 4.2.3, 6.2 and 9.6.
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import { after, millis } from "../../../src/base/units.ts";
+import { addTime, millis } from "../../../src/base/units.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import { nextTimerAt } from "../../../src/model/replica/timerScheduling.ts";
 import {
@@ -225,7 +225,7 @@ describe("5.1: terms", () => {
       const { effects } = step(leader, received(r2, messages[kind]), millis(400));
       expect(leader).toMatchObject({ role: "follower", currentTerm: 9, peers: [] });
       expect(reported(effects)[0]).toMatchObject({ kind: "steppedDown", term: 2, newTerm: 9 });
-      expect(leader.electionDeadline).toBeLessThanOrEqual(after(millis(400), millis(300)));
+      expect(leader.electionDeadline).toBeLessThanOrEqual(addTime(millis(400), millis(300)));
     },
   );
 
@@ -241,7 +241,7 @@ describe("heartbeats", () => {
   // "Leaders send periodic heartbeats ... to all followers in order to maintain their authority."
   it("keep followers from campaigning", () => {
     const follower = aFollower({ id: r1, currentTerm: 1 });
-    for (let at = millis(50); at <= millis(2_000); at = after(at, millis(50))) {
+    for (let at = millis(50); at <= millis(2_000); at = addTime(at, millis(50))) {
       expect(follower.electionDeadline).toBeGreaterThanOrEqual(at);
       step(follower, received(r2, append(1, [0, 0])), at);
     }
@@ -254,7 +254,7 @@ describe("heartbeats", () => {
     for (const id of [r2, r3]) step(leader, received(id, accepted(1, 1)), at);
     const { effects } = step(leader, timerFired("heartbeat"), at);
     expect(sentOfKind(effects, "appendEntries").map(({ entries }) => entries.length)).toEqual([0, 0]);
-    expect(leader.heartbeatAt).toBe(after(at, millis(50)));
+    expect(leader.heartbeatAt).toBe(addTime(at, millis(50)));
   });
 });
 
@@ -313,9 +313,9 @@ describe("thesis 6.2: the check-quorum option", () => {
     const cluster = { quorumCheck: undefined };
     const leader = aLeader({ id: r1, currentTerm: 2, rules: { checkQuorum: true }, cluster });
     const elected = leader.electionTimerSetAt;
-    step(leader, timerFired("heartbeat"), after(elected, millis(300)));
+    step(leader, timerFired("heartbeat"), addTime(elected, millis(300)));
     expect(leader.role).toBe("leader");
-    const { effects } = step(leader, timerFired("heartbeat"), after(elected, millis(301)));
+    const { effects } = step(leader, timerFired("heartbeat"), addTime(elected, millis(301)));
     expect(leader.role).toBe("follower");
     const { currentTerm } = leader;
     expect(reported(effects)).toMatchObject([
@@ -327,10 +327,10 @@ describe("thesis 6.2: the check-quorum option", () => {
   it("a leader that counts at intervals steps down when nobody answered in the last one", () => {
     const leader = aLeader({ id: r1, currentTerm: 2, rules: { checkQuorum: true } });
     const elected = leader.electionTimerSetAt;
-    const beat = (time: number) => step(leader, timerFired("heartbeat"), after(elected, millis(time)));
+    const beat = (time: number) => step(leader, timerFired("heartbeat"), addTime(elected, millis(time)));
     beat(100);
     const answer = { ...accepted(2, 1), round: leader.round };
-    step(leader, received(r2, answer), after(elected, millis(120)));
+    step(leader, received(r2, answer), addTime(elected, millis(120)));
     for (const time of [150, 200, 250]) beat(time);
     expect(leader.role).toBe("leader");
     beat(300);

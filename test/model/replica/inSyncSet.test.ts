@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { assert, present } from "../../../src/base/assert.ts";
+import { assert, assertDefined } from "../../../src/base/assert.ts";
 import { replicaIds } from "../../../src/base/ids.ts";
 import { NEVER, seconds, ZERO } from "../../../src/base/units.ts";
 import { ScriptedRun } from "../../../src/drill/scriptedRun.ts";
@@ -28,12 +28,12 @@ function varyLeader(leader: ReplicaState, pick: Pick) {
   const { controller } = leader;
   const voters = pickMost();
   const assignment = {
-    ...present(controller?.assignment, "an assignment"),
+    ...assertDefined(controller?.assignment, "an assignment"),
     inSync: pickMost(),
     members: { voters, learners: IDS.filter((id) => !voters.includes(id)) },
   };
   const session = {
-    ...present(controller, "a session"),
+    ...assertDefined(controller, "a session"),
     assignment,
     down: pickFew(),
     joining: pickFew(),

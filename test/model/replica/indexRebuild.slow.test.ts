@@ -36,7 +36,7 @@ describe.each([
     expect((await session.pull()).replicas.some(({ status }) => status.indexRebuild !== undefined)).toBe(true);
     await session.runTo(seconds(5));
     const content = await sessionToRunContent(session);
-    expect(content.place.hash).toBe(hash);
+    expect(content.moment.hash).toBe(hash);
     expect(await hashAfterReopening(roundTripDocument(content))).toBe(hash);
   });
 });

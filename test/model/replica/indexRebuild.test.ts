@@ -1,6 +1,6 @@
 // Tests `searchIndex.insertTime`: when a rebuild starts and ends, and what searches do meanwhile.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -26,7 +26,7 @@ function runUntil(options: object, until: Micros) {
   const events = recordClusterEvents(run);
   for (const timed of commands.filter(({ at }) => at < until)) {
     run.runUntil(timed.at);
-    run.take(timed);
+    run.applyCommand(timed);
   }
   run.runUntil(until);
   const timesOf = (kind: string) => events.filter(({ fact }) => fact.kind === kind).map(({ at }) => at);
@@ -157,13 +157,13 @@ describe("a rebuild of the index", () => {
 describe("a replica that rebuilds its index", () => {
   it("searches exactly, and has no path or index size until the index is ready", () => {
     const inspect = (at: Micros) => {
-      const replica = present(runUntil(scenario([RESTART]), at).run.replicas.get(r2), "r2");
+      const replica = assertDefined(runUntil(scenario([RESTART]), at).run.replicas.get(r2), "r2");
       const queries = [...replica.store.items.values()].map(({ embedding }) => embedding);
       const ids = (search: typeof searchStore) =>
         queries.map((one) => search(replica, one, 5).map(({ item }) => item.id));
       return {
         isExact: ids(searchStore).join() === ids(searchExactly).join(),
-        hasPath: searchPath(replica, present(queries[0], "a query"), 5) !== undefined,
+        hasPath: searchPath(replica, assertDefined(queries[0], "a query"), 5) !== undefined,
         hasSize: measureIndexSize(replica) !== undefined,
       };
     };
@@ -208,7 +208,7 @@ describe("the lesson measure indexReadyAfter", () => {
     ]);
     for (const timed of commands) {
       run.runUntil(timed.at);
-      run.take(timed);
+      run.applyCommand(timed);
     }
     run.runUntil(seconds(10));
     expect(gauges.map((gauge) => gauge.read())).toEqual([3.4, 8.4, null, null, null]);

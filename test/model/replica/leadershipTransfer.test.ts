@@ -2,7 +2,7 @@
 // leader continues.
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../src/model/cluster/world.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
@@ -41,13 +41,13 @@ describe("handing leadership over", () => {
         const rules = { preVote: seed % 2 === 0, checkQuorum: seed % 3 === 0 };
         const { run, events } = runLedByFirst(seed, mode, rules);
         run.command({ kind: "transfer", replicaId: r2 });
-        run.runUntil(after(FROM, millis(300)));
+        run.runUntil(addTime(FROM, millis(300)));
         expect(liveLeader(run.state)?.id, `seed ${seed}`).toBe(r2);
         run.runUntil(seconds(6));
         expect(liveLeader(run.state)?.id, `seed ${seed}`).toBe(r2);
         expect(kindsOf(events)).not.toContain("writeLost");
         const broken = monitorOf(run.state)
-          .judged(run.state)
+          .listVerdicts(run.state)
           .filter(({ promised, brokenPromise }) => promised && brokenPromise);
         expect(broken, `seed ${seed}`).toEqual([]);
       }
@@ -58,7 +58,7 @@ describe("handing leadership over", () => {
     const { run, events } = runLedByFirst(1, "quorum");
     run.command({ kind: "cut", from: r1, to: r2 });
     run.command({ kind: "transfer", replicaId: r2 });
-    run.runUntil(after(FROM, millis(20)));
+    run.runUntil(addTime(FROM, millis(20)));
     expect(kindsOf(events)).toContain("transferStarted");
     const refused = () =>
       events.filter(

@@ -1,7 +1,7 @@
 // Raft section 8 (client interaction), thesis 6.4 (read index), and the read policies of our own.
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, replicaId, term } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import type { ReadPolicy } from "../../../src/model/protocol/config/config.ts";
 import type { Version } from "../../../src/model/protocol/item.ts";
 import type { Message, ProbeResult } from "../../../src/model/protocol/network/messages.ts";
@@ -269,7 +269,7 @@ describe("bounds", () => {
   it("reads never keep a leader from its heartbeats", () => {
     const leader = aLeader({ id: r1, currentTerm: 1 });
     step(leader, received(c1, read("session", version(5, 5))), soon);
-    const { effects } = step(leader, timerFired("heartbeat"), after(leader.heartbeatAt, soon));
+    const { effects } = step(leader, timerFired("heartbeat"), addTime(leader.heartbeatAt, soon));
     expect(sentOfKind(effects, "appendEntries")).toHaveLength(2);
   });
 });

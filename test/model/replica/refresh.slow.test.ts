@@ -1,6 +1,6 @@
 // A refresh interval delays what searches see, and nothing else.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { millis, NEVER, seconds } from "../../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -79,7 +79,7 @@ function checkSearchableItems(file: object, stepMs: number, untilMs: number): nu
     run = replay(inputs, dataset, millis(at), copyRun(run, dataset));
     for (const replica of run.clusters.flatMap(({ replicas }) => [...replicas.values()])) {
       if (!("log" in replica) || replica.hasEnded) continue;
-      const { store, searchableIndex, dueAt } = present(replica.refresh, "the refresh state");
+      const { store, searchableIndex, dueAt } = assertDefined(replica.refresh, "the refresh state");
       expect(Object.fromEntries(store.items)).toEqual(
         Object.fromEntries(rebuildItemsFromLog(replica.log, searchableIndex)),
       );

@@ -1,7 +1,7 @@
 // Raft section 5.3 (log replication), figure 7, and the receiver's rules of figure 2.
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, replicaId } from "../../../src/base/ids.ts";
-import { after, millis } from "../../../src/base/units.ts";
+import { addTime, millis } from "../../../src/base/units.ts";
 import { entryAt, lastLogIndex } from "../../../src/model/replica/log.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import {
@@ -140,7 +140,7 @@ describe("5.3: the leader's side", () => {
     const leader = aLeader({ id: r1, currentTerm: 1 });
     step(leader, received(r2, accepted(1, 1)), soon);
     step(leader, received(c1, writeRequest(7)), soon);
-    step(leader, timerFired("heartbeat"), after(soon, millis(301)));
+    step(leader, timerFired("heartbeat"), addTime(soon, millis(301)));
     expect(leader.peers[0]).toMatchObject({ state: "probe", nextIndex: 2, matchIndex: 1 });
   });
 

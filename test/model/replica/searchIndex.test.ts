@@ -1,7 +1,7 @@
 // A replica's HNSW index depends only on its state, so it can be dropped and rebuilt without changing any answer.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { rngStream } from "../../../src/base/rng.ts";
 import { ZERO } from "../../../src/base/units.ts";
@@ -84,7 +84,9 @@ describe("a replica's index", () => {
     const inOrder = items.map(({ id }) => id).toSorted();
     expect(ids(state)).toEqual(inOrder);
     const late = aReplica(items, undefined);
-    const entry = anEntry(1, 1, { operation: { ...put("a new one"), embedding: present(queries[0], "a query") } });
+    const entry = anEntry(1, 1, {
+      operation: { ...put("a new one"), embedding: assertDefined(queries[0], "a query") },
+    });
     applyEntry(late.store, entry);
     configured(late, NARROW);
     expect(ids(late)).toEqual(["a new one", ...inOrder]);
@@ -98,7 +100,7 @@ describe("a replica's index", () => {
   it("keeps deleted nodes for traversal until they outnumber live ones", () => {
     const few = items.slice(0, 60);
     const state = aReplica(few, NARROW);
-    const journal = present(state.store.journal, "a journal");
+    const journal = assertDefined(state.store.journal, "a journal");
     const sizes: number[] = [];
     for (const [at, { id }] of few.slice(0, 40).entries()) {
       applyEntry(state.store, anEntry(1, at + 1, { operation: { kind: "delete", id } }));
@@ -134,13 +136,13 @@ const anyAction: fc.Arbitrary<IndexAction> = fc.oneof(
 function entryOf(what: Extract<IndexAction, { id: number }>, index: number): Entry {
   const name = `i${what.id}`;
   if (what.kind === "delete") return anEntry(1, index, { operation: { kind: "delete", id: name } });
-  return anEntry(1, index, { operation: { ...put(name), embedding: present(pool[what.vector], "a vector") } });
+  return anEntry(1, index, { operation: { ...put(name), embedding: assertDefined(pool[what.vector], "a vector") } });
 }
 
 /** Applies the action and returns the resulting state. */
 function applyAction(state: ReplicaState, what: IndexAction): ReplicaState {
   const { store } = state;
-  const query = present(pool[0], "a vector");
+  const query = assertDefined(pool[0], "a vector");
   switch (what.kind) {
     case "put":
     case "delete":
@@ -181,7 +183,7 @@ describe("the graph derived from an insertion log", () => {
         for (const [at, what] of all.entries()) {
           state = applyAction(state, what);
           if (at % 4 !== 0) continue;
-          const query = present(pool[asked], "a vector");
+          const query = assertDefined(pool[asked], "a vector");
           expect(searchStore(state, query, 4)).toEqual(searchStore(cloneWithoutCaches(state), query, 4));
           expect(idsOf(state, query, 4).every((name) => state.store.items.has(name))).toBe(true);
         }
@@ -193,7 +195,7 @@ describe("the graph derived from an insertion log", () => {
   it("is no part of the state", () => {
     const state = aReplica(clusteredItems(4, 12, 50), NARROW);
     const before = cloneWithoutCaches(state);
-    searchStore(state, present(pool[1], "a vector"), 5);
+    searchStore(state, assertDefined(pool[1], "a vector"), 5);
     expect(cloneWithoutCaches(state)).toEqual(before);
   });
 });

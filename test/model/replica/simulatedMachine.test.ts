@@ -26,8 +26,8 @@ class OrderCheckingRun {
     this.run.state.observer = {
       replica: () => {},
       client: () => {},
-      sent: (flight) => this.#sent(flight),
-      lost: () => {},
+      onSend: (flight) => this.#sent(flight),
+      onMessageLost: () => {},
       fact: () => {},
     };
   }

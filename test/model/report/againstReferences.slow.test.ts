@@ -1,7 +1,7 @@
 // The report computes its figures incrementally. These tests compare them with slow references, in runs that use every action.
 
 import { expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { micros } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
@@ -35,14 +35,14 @@ function runWithReferences(file: object) {
     unavailable: 0,
   }));
   const ofShard = (shard: number) => {
-    const { losses, exposure } = present(shards[shard], "a shard");
+    const { losses, exposure } = assertDefined(shards[shard], "a shard");
     return combineObservers([losses.observer, exposure.observer, busy?.observeShard(shard) ?? {}]);
   };
   const reportNow = measureRun(run, "", [busy ? { ofShard } : ofShard(0)]);
   const intervals: Interval[] = [];
   for (let now = 0; now < until; ) {
     run.runUntil(micros(now));
-    for (const command of commands.filter(({ at }) => at === now)) run.take(command);
+    for (const command of commands.filter(({ at }) => at === now)) run.applyCommand(command);
     run.runUntil(micros(now + 1));
     const next = Math.max(now + 1, Math.min(run.dueAt, commands.find(({ at }) => at > now)?.at ?? until, until));
     for (const shard of shards) {
@@ -100,7 +100,7 @@ it.each(SEEDS.slice(0, caseCount(100, 3)))("reports the reference's figures for 
       ]),
     );
   expect.soft(report.exposure, "exposure").toEqual(near(addUpExposure(intervals)));
-  for (const [name, load] of Object.entries(present(busy, "the machines").addUp())) {
+  for (const [name, load] of Object.entries(assertDefined(busy, "the machines").addUp())) {
     expect.soft(report.machines?.[name], "load").toMatchObject(near(load));
   }
 });
@@ -121,7 +121,7 @@ it("reports the reference's lost writes that were acknowledged after their timeo
     const { report, shards } = runWithReferences({ ...file, workload, actions: [...file.actions, ...wipes] });
     if (report.verdicts.ElectionSafety?.holds === false) continue;
     const { lost, lostAfterTimeout } = report.writes;
-    const { losses } = present(shards[0], "the cluster");
+    const { losses } = assertDefined(shards[0], "the cluster");
     expect.soft([lost, lostAfterTimeout], `seed ${seed}`).toEqual([losses.sample(), losses.countLostAfterTimeout()]);
     if (lostAfterTimeout > 0 && lostAfterTimeout < lost) modes.add(file.cluster.mode === "leaderless");
   }

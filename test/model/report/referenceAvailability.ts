@@ -3,7 +3,7 @@
 import type { Address, ReplicaId } from "../../../src/base/ids.ts";
 import { type AnyReplica, hasLog } from "../../../src/model/cluster/replicaRuntime.ts";
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
-import { hasReadQuorum, hasWriteQuorum, readReplicas } from "../../../src/model/leaderless/quorums.ts";
+import { hasReadQuorum, hasWriteQuorum, listReadReplicas } from "../../../src/model/leaderless/quorums.ts";
 import { linkKey } from "../../../src/model/network/network.ts";
 import {
   asksBeforeWriting,
@@ -16,7 +16,7 @@ import { effectiveMembers } from "../../../src/model/replica/configurations.ts";
 export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolean {
   const config = state.config.cluster;
   const areLinked = (a: Address, b: Address) =>
-    [linkKey(a, b), linkKey(b, a)].every((key) => !state.network.links.get(key)?.cut);
+    [linkKey(a, b), linkKey(b, a)].every((key) => !state.network.links.get(key)?.isDisconnected);
   const running = [...replicas.values()].filter(
     (one) => !one.conditions.paused && !(hasLog(one) && one.quarantinedUntil !== undefined),
   );
@@ -28,7 +28,8 @@ export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolea
     const storing = idsOf(reached.filter((other) => !other.conditions.refusesWrites && !isEmpty(other)));
     if (!hasLog(one)) {
       const coordinator = { id: one.id, config, conditions: one.conditions };
-      const canRead = !asksBeforeWriting(config) || hasReadQuorum(coordinator, readReplicas(config), idsOf(reached));
+      const canRead =
+        !asksBeforeWriting(config) || hasReadQuorum(coordinator, listReadReplicas(config), idsOf(reached));
       return !one.conditions.lacksMetadata && canRead && hasWriteQuorum(coordinator, storing);
     }
     if (one.role !== "leader" || one.handover !== undefined) return false;
@@ -43,7 +44,7 @@ export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolea
     return voterSetsOf(effectiveMembers(one)).every((voters) => {
       const { length } = voters.filter((id) => id === one.id || storing.includes(id));
       if (hasOpenChange && length * 2 <= voters.length) return false;
-      return length >= (one.degraded ? 1 : replicasToAcknowledge(config, voters.length));
+      return length >= (one.isDegraded ? 1 : replicasToAcknowledge(config, voters.length));
     });
   });
 }

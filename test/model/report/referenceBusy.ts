@@ -1,5 +1,5 @@
 /** A slow reference for `busy` and `peakBusy`: each machine has a backlog of work, which drains as time passes. */
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { isReplica, slotOf } from "../../../src/base/ids.ts";
 import { memberOf } from "../../../src/model/cluster/applyEffects.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
@@ -22,11 +22,11 @@ export class ReferenceBusy {
   constructor(sharded: ShardedCluster) {
     this.#sharded = sharded;
     for (const [shard, cluster] of sharded.clusters.entries()) {
-      const original = present(cluster.surroundings, "a shard's surroundings");
+      const original = assertDefined(cluster.shared, "a shard's surroundings");
       // Observers hear of a message when it is handled, which is too late if the machine crashes before that.
-      cluster.surroundings = {
+      cluster.shared = {
         ...original,
-        reached: (flight) => {
+        scheduleArrival: (flight) => {
           const { to, message, arrivedAt } = flight;
           if (isReplica(to) && arrivedAt === undefined) {
             const { conditions } = memberOf(cluster, to);
@@ -39,7 +39,7 @@ export class ReferenceBusy {
                 false,
               );
           }
-          return original.reached(flight);
+          return original.scheduleArrival(flight);
         },
       };
     }
@@ -84,7 +84,7 @@ export class ReferenceBusy {
   }
 
   #hostOf(shard: number, slot: number): Machine {
-    return this.#machine(present(this.#sharded.state.table[shard]?.[slot], "a replica's machine"));
+    return this.#machine(assertDefined(this.#sharded.state.table[shard]?.[slot], "a replica's machine"));
   }
 
   #machine(id: MachineId): Machine {

@@ -20,9 +20,9 @@ import type { Log } from "../../../src/model/replica/log.ts";
 const lastIndex = ({ entries, snapshot }: Log): number => entries.at(-1)?.index ?? snapshot.lastIncludedIndex;
 const lastTerm = ({ entries, snapshot }: Log): number => entries.at(-1)?.term ?? snapshot.lastIncludedTerm;
 
-function listItems({ snapshot, peerDisk }: Disk): readonly string[] {
+function listItems({ snapshot, leaderlessDisk }: Disk): readonly string[] {
   const items = new Set(snapshot.items.map(({ id }) => id));
-  for (const [id, versions] of peerDisk?.versions ?? []) {
+  for (const [id, versions] of leaderlessDisk?.versions ?? []) {
     if (versions.length > 0) items.add(id);
     else items.delete(id);
   }
@@ -95,7 +95,8 @@ export class ReferenceShard {
     const hasData = ({ id }: AnyReplica) => !this.#emptied.has(id);
     const stores = ({ conditions, role }: AnyReplica) => role === "leader" || !conditions.refusesWrites;
     const isFull = (one: AnyReplica) => stores(one) && hasData(one);
-    const isCut = (from: AnyReplica, to: AnyReplica) => state.network.links.get(linkKey(from.id, to.id))?.cut === true;
+    const isCut = (from: AnyReplica, to: AnyReplica) =>
+      state.network.links.get(linkKey(from.id, to.id))?.isDisconnected === true;
     const countVoters = (from: AnyReplica, all: readonly AnyReplica[]) =>
       all.filter((to) => voters.includes(to.id) && !isCut(from, to) && !isCut(to, from)).length;
 

@@ -34,11 +34,11 @@ export class ReferenceLosses {
   }
 
   readonly observer: Observer = {
-    restored: () => {
+    onRestore: () => {
       this.#earlierLosses = this.#listLost();
       this.#writes.length = 0;
     },
-    sent: ({ message, sentAt }) => {
+    onSend: ({ message, sentAt }) => {
       if (message.kind === "writeRequest") this.#sentAt.set(message.requestId, sentAt);
     },
     client: (_, { input }) => {
@@ -80,7 +80,7 @@ export class ReferenceLosses {
   /** A write that no disk has is not gone for good while a message carries it. */
   #isInFlight({ term, logIndex }: Version): boolean {
     return this.#state.queue
-      .inOrder()
+      .sorted()
       .flatMap((one) => (one.kind === "message" && one.message.kind === "appendEntries" ? one.message.entries : []))
       .some((entry) => entry.term === term && entry.index === logIndex);
   }
@@ -134,20 +134,20 @@ export class ReferenceLosses {
     return remainingReplicas(this.#state).every(
       ({ alive, disk }) =>
         !alive ||
-        (disk.peerDisk?.versions.get(id) ?? disk.snapshot.items.filter((item) => item.id === id)).length === 0,
+        (disk.leaderlessDisk?.versions.get(id) ?? disk.snapshot.items.filter((item) => item.id === id)).length === 0,
     );
   }
 
   /** Without a leader, a write is lost if all that is left of its item was acknowledged before the write began. */
   #sampleLeaderless(): readonly Write[] {
     for (const { disk } of this.#state.members) {
-      for (const held of disk.peerDisk?.versions.values() ?? [])
+      for (const held of disk.leaderlessDisk?.versions.values() ?? [])
         for (const { id, item, version } of held) if (item === undefined) this.#tombstones.set(version, id);
     }
     for (const write of this.#writes) {
-      const stored = remainingReplicas(this.#state).flatMap(({ disk: { peerDisk } }) => [
-        ...(peerDisk?.versions.get(write.id) ?? []),
-        ...(peerDisk?.hints ?? []).map((hint) => hint.stored).filter(({ id }) => id === write.id),
+      const stored = remainingReplicas(this.#state).flatMap(({ disk: { leaderlessDisk } }) => [
+        ...(leaderlessDisk?.versions.get(write.id) ?? []),
+        ...(leaderlessDisk?.hints ?? []).map((hint) => hint.stored).filter(({ id }) => id === write.id),
       ]);
       const isEarlier = (version: Version) =>
         version.stamp === undefined ||

@@ -1,5 +1,5 @@
 // A slow reference for `clients`. It reads only the lines of a trace, lists every request, and then counts.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
 
 type Kind = "writes" | "reads" | "searches";
@@ -41,10 +41,10 @@ function close(request: Request, outcome: Request["outcome"], end: Line) {
 /** The requests of a cluster or of one shard. */
 function listRequests(trace: readonly Line[]): Request[] {
   const byId = new Map<number | undefined, Request>();
-  let step = present(trace[0], "a line");
+  let step = assertDefined(trace[0], "a line");
   const findOrStart = (id: number, what = "write") => {
     const request = byId.get(step.retryOf ?? id) ?? {
-      ...{ client: step.replica, shard: step.shard, kind: present(KINDS[what], "a kind") },
+      ...{ client: step.replica, shard: step.shard, kind: assertDefined(KINDS[what], "a kind") },
       ...{ outcome: "open" as const, attempts: 0, waits: [{ start: step }] },
     };
     byId.set(id, request);
@@ -83,7 +83,7 @@ function mergeSearches(parts: readonly Request[], trace: readonly Line[]): Reque
   const merged = trace.filter(({ kind }) => kind === "merged");
   const searches = new Map<string, Request>();
   for (const { client, attempts, waits } of parts) {
-    const { start } = present(waits[0], "a wait");
+    const { start } = assertDefined(waits[0], "a wait");
     const key = `${client} ${start.at}`;
     const search = searches.get(key) ?? {
       client,

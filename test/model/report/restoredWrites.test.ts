@@ -74,7 +74,7 @@ function createRecount() {
       if (fact.kind === "writeAcknowledged") for (const ids of [acknowledged, stored]) ids.push(fact.operation.id);
       if (fact.kind === "commandDone" && fact.command.kind === "wipe") for (const id of stored.splice(0)) lost.add(id);
     },
-    restored: ({ items }) => {
+    onRestore: ({ items }) => {
       stored = acknowledged.filter((id) => items.some((item) => item.id === id));
     },
   };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import type { FailureId } from "../../../src/data/databases/failures.ts";
@@ -16,7 +16,7 @@ import { createPicker } from "../../support/seededPicker.ts";
 /** Varies everything that shards share: the limit of open requests, the hedging budget, machines and healing. */
 function createCase(seed: number) {
   const pick = createPicker(seed + 1_000);
-  const { regions: _, ...cluster } = present(createRandomSetup(seed).cluster, "a cluster");
+  const { regions: _, ...cluster } = assertDefined(createRandomSetup(seed).cluster, "a cluster");
   const setup: ClusterSetup = {
     cluster: { ...cluster, processingCost: pick("0s", "0s", "0s", "1ms") },
     shards: {

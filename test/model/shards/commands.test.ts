@@ -1,6 +1,6 @@
 // How a sharded cluster applies and rejects commands.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
@@ -34,7 +34,7 @@ describe("a command for a shard that does not exist", () => {
       field: "shard",
       message: "Choose one of the shards A to F.",
     });
-    expect(() => run.take({ command: promote, shard })).toThrow(`there is no shard ${shard}`);
+    expect(() => run.applyCommand({ command: promote, shard })).toThrow(`there is no shard ${shard}`);
   });
 });
 
@@ -43,8 +43,8 @@ describe("a write to a shard without items", () => {
     const dataset = firstOf(datasetByName("products"));
     const { workload } = shardedTestConfig(1);
     const run = new ShardedRun(shardedTestConfig(1, {}, { workload: { ...workload, embedding: "letters" } }), dataset);
-    const full = shardByHash(present(dataset.items[0], "an item").id, 6);
-    const id = present(
+    const full = shardByHash(assertDefined(dataset.items[0], "an item").id, 6);
+    const id = assertDefined(
       ["a", "b", "c"].find((name) => shardByHash(name, 6) !== full),
       "an id of an empty shard",
     );
@@ -60,9 +60,9 @@ describe("a write under k-means sharding", () => {
   it("pins its item to a shard only if accepted", () => {
     const run = new ShardedRun(shardedTestConfig(1, { by: "nearness", count: 3 }), tinyDataset);
     run.command(write("new", Float32Array.of(1, 0), 50));
-    expect(run.sharded.state.settled.size).toBe(0);
+    expect(run.sharded.state.pinnedShards.size).toBe(0);
     run.command(write("new", Float32Array.of(1, 0)));
-    expect(run.sharded.state.settled.size).toBe(1);
+    expect(run.sharded.state.pinnedShards.size).toBe(1);
   });
 });
 
@@ -73,7 +73,7 @@ describe("a search by a client that does not exist", () => {
     run.sharded.onIgnored = (_, { message }) => reasons.push(message);
     run.command({ kind: "search", client: clientId(50), values: Float32Array.of(1, 0), k: 3 });
     expect(reasons).toEqual(["There is no c50 in this cluster."]);
-    expect(run.sharded.state.router.open).toEqual([]);
+    expect(run.sharded.state.router.openRequests).toEqual([]);
     expect(run.runUntil(seconds(1))).toBe(true);
   });
 });
@@ -83,14 +83,14 @@ describe("the number of shards that a search asks", () => {
     const run = new ShardedRun(shardedTestConfig(1, { by: "nearness" }), tinyDataset);
     const facts: ClusterEvent[] = [];
     const nothing = () => undefined;
-    const observer = { replica: nothing, client: nothing, sent: nothing, lost: nothing };
-    present(run.shards[0], "a shard").state.observer = { ...observer, fact: (event) => facts.push(event) };
+    const observer = { replica: nothing, client: nothing, onSend: nothing, onMessageLost: nothing };
+    assertDefined(run.shards[0], "a shard").state.observer = { ...observer, fact: (event) => facts.push(event) };
     run.runUntil(seconds(1));
     const told = () => facts.flatMap(({ fact }) => ("command" in fact ? [fact] : []));
     const chosen = { kind: "setNprobe", nprobe: 2 } as const;
     run.command(chosen);
-    run.take({ command: { kind: "leftOut", step: { kind: "setNprobe", nprobe: 3 } }, script: true });
-    run.take({ command: { kind: "setNprobe", nprobe: 40 }, script: true });
+    run.applyCommand({ command: { kind: "leftOut", step: { kind: "setNprobe", nprobe: 3 } }, script: true });
+    run.applyCommand({ command: { kind: "setNprobe", nprobe: 40 }, script: true });
     expect(told()).toMatchObject([
       { kind: "stepLeftOut", holds: chosen },
       { kind: "commandIgnored", problem: { field: "nprobe" } },
@@ -105,9 +105,9 @@ describe("replica routing", () => {
     const asked = new Set<number>();
     run.sharded.onAnswer = ({ client, parts }) => {
       for (const {
-        asked: [first],
+        queriedReplicas: [first],
       } of parts)
-        if (client === clientId(1) && first !== undefined) asked.add(first.copy);
+        if (client === clientId(1) && first !== undefined) asked.add(first.replica);
     };
     run.runUntil(seconds(2));
     run.hash();
@@ -131,9 +131,9 @@ describe("replica routing", () => {
     });
     run.runUntil(seconds(30));
     run.hash();
-    const { answers, lastCommanded } = run.sharded.state;
-    expect(lastCommanded).toMatchObject({ client: clientId(2), askedAt: seconds(1), outcome: "whole" });
-    expect(answers).not.toContain(lastCommanded);
+    const { answers, lastUserSearch } = run.sharded.state;
+    expect(lastUserSearch).toMatchObject({ client: clientId(2), askedAt: seconds(1), outcome: "whole" });
+    expect(answers).not.toContain(lastUserSearch);
   });
 
   it("avoids partial answers once hedged reads are enabled", () => {
@@ -145,7 +145,7 @@ describe("replica routing", () => {
       run.runUntil(seconds(6));
       run.hash();
       expect(run.sharded.state.answers.at(-1)?.outcome).toBe("whole");
-      return run.sharded.state.lastLacking?.outcome;
+      return run.sharded.state.lastIncompleteSearch?.outcome;
     };
     expect(lacking(ZERO)).toBe("partial");
     expect(lacking(millis(60))).toBeUndefined();

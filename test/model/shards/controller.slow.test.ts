@@ -1,6 +1,6 @@
 // Healing, moves and rolling restarts of shards whose leaders a controller appoints.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { CONTROLLER, replicaId as m } from "../../../src/base/ids.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { measureQuorumHealth } from "../../../src/model/cluster/quorumHealth.ts";
@@ -8,7 +8,7 @@ import type { Command } from "../../../src/model/protocol/commands.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../../src/model/protocol/shards/shards.ts";
 import { findMissingReplicas } from "../../../src/model/shards/failureDetection.ts";
 import { measureCapacity } from "../../../src/model/shards/measureCapacity.ts";
-import { countWriteHarm } from "../../../src/model/shards/restartOutcome.ts";
+import { countWriteLosses } from "../../../src/model/shards/restartOutcome.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../../support/cases.ts";
 import {
@@ -64,7 +64,7 @@ describe("healing with a controller", () => {
     const run = start({}, HEALING);
     runAfter(run, 3, { kind: "crashController" }, crash(2));
     expect([listHosts(run), listObstacles(run)]).toEqual([[1, 2], ["controller"]]);
-    expect(measureQuorumHealth(present(run.sharded.clusters[0], "a shard")).isBlocked).toBe(true);
+    expect(measureQuorumHealth(assertDefined(run.sharded.clusters[0], "a shard")).isBlocked).toBe(true);
     runAfter(run, 2, { kind: "restartController" });
     expect(listHosts(run)).toEqual([1, 3]);
   });
@@ -87,7 +87,7 @@ describe("healing with a controller", () => {
     const run = start({}, HEALING, { replicaCount: 3, mode: "asynchronous" });
     runAfter(run, 0.9, crash(3));
     runAfter(run, 0.8, crash(2));
-    expect(run.sharded.state.healing.rebuilt).toMatchObject([{ from: 3, copy: 4, to: 5 }]);
+    expect(run.sharded.state.healing.rebuilt).toMatchObject([{ from: 3, replica: 4, to: 5 }]);
     runAfter(run, 0.8, crash(1), crash(5), { kind: "restart", replicaId: m(2) });
     expect(run.sharded.clusters[0]?.controller?.assignment).toMatchObject({
       leader: 2,
@@ -115,7 +115,7 @@ describe.each(["asynchronous", "synchronous"] as const)("maintenance with a cont
       for (const { members, controller } of clusters)
         expect(members.some(({ id, alive }) => alive && controller?.assignment.inSync.includes(id))).toBe(true);
     }
-    expect([state.lastRestart?.isComplete, countWriteHarm(clusters).lost]).toEqual([true, 0]);
+    expect([state.lastRestart?.isComplete, countWriteLosses(clusters).lost]).toEqual([true, 0]);
   });
 
   it.each<Command>([crash(2), { kind: "crashController" }])("never restarts the leader after $kind", (fault) => {
@@ -129,10 +129,10 @@ describe.each(["asynchronous", "synchronous"] as const)("maintenance with a cont
   it("drains a machine only once the controller is back, and fails no write meanwhile", () => {
     const run = start({}, {}, { mode });
     runAfter(run, 4, { kind: "crashController" }, { kind: "addMachine" }, { kind: "removeMachine", machine: m(1) });
-    expect([run.sharded.state.arrived, countWriteHarm(run.sharded.clusters).failed]).toEqual([[], 0]);
+    expect([run.sharded.state.completedMoves, countWriteLosses(run.sharded.clusters).failed]).toEqual([[], 0]);
     expect(healAndFindViolations(run)).toEqual([]);
     expect(listHosts(run)).not.toContain(1);
-    expect(countWriteHarm(run.sharded.clusters).lost).toBe(0);
+    expect(countWriteLosses(run.sharded.clusters).lost).toBe(0);
   });
 });
 
@@ -140,6 +140,6 @@ it("measures the capacity for replicated writes, with every follower in sync", (
   const { config } = start().sharded.state;
   const { controller: _, ...cluster } = config.cluster;
   const size = { shards: 1, machines: 2 };
-  const withElections = measureCapacity({ ...config, cluster }, tinyDataset, size).savesPerSecond;
-  expect(Math.abs(measureCapacity(config, tinyDataset, size).savesPerSecond / withElections - 1)).toBeLessThan(0.15);
+  const withElections = measureCapacity({ ...config, cluster }, tinyDataset, size).writesPerSecond;
+  expect(Math.abs(measureCapacity(config, tinyDataset, size).writesPerSecond / withElections - 1)).toBeLessThan(0.15);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { configOfSetup } from "../../../src/drill/clusterSetup.ts";
@@ -17,7 +17,7 @@ const CLIENTS = 3;
 function startRun(shards: ClusterSetup["shards"], dataset: "products" | "colours" = "products"): ShardedRun {
   const workload = { dataset, clients: CLIENTS, writesPerSecond: 100, searchesPerSecond: 2 };
   const config = configOfSetup({ shards: { evenLoad: true, ...shards }, workload });
-  return new ShardedRun(present(hasShards(config) ? config : undefined, "shards"), datasetByName(dataset));
+  return new ShardedRun(assertDefined(hasShards(config) ? config : undefined, "shards"), datasetByName(dataset));
 }
 
 describe("shards.evenLoad", () => {
@@ -31,14 +31,14 @@ describe("shards.evenLoad", () => {
     (count, by, dataset) => {
       const { sharded } = startRun({ count, by }, dataset);
       const { workload, config } = sharded.state;
-      const held = sharded.clusters.map(({ members }) => present(members[0], "a replica").disk.snapshot.items);
+      const held = sharded.clusters.map(({ members }) => assertDefined(members[0], "a replica").disk.snapshot.items);
       expect(Math.min(...held.map((items) => items.length))).toBeGreaterThanOrEqual(MIN_ITEMS_PER_SHARD);
       expect(new Set(workload.catalogue.map(({ id }) => id)).size).toBe(workload.catalogue.length);
       for (let round = 0; round < 10; round += 1) {
         const pairs: string[] = [];
         while (pairs.length < CLIENTS * count) {
-          const { client, ask } = takeNextOperation(workload, config.workload);
-          if (ask.kind === "write") pairs.push(`${client} ${shardsForRequest(sharded, ask)}`);
+          const { client, request } = takeNextOperation(workload, config.workload);
+          if (request.kind === "write") pairs.push(`${client} ${shardsForRequest(sharded, request)}`);
         }
         expect(new Set(pairs).size).toBe(CLIENTS * count);
       }

@@ -1,7 +1,7 @@
 // A sharded cluster replaces lost replicas through membership changes and spreads replicas across zones.
 import { describe, expect, it } from "vitest";
 import { replicaId as m } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
@@ -33,10 +33,10 @@ function healing(shards: Partial<ShardsConfig> = {}, parts: Parameters<typeof sh
   const news: RebuildEvent[] = [];
   run.sharded.onRebuild = (one) => news.push(one);
   run.runUntil(seconds(1));
-  const told = (what: RebuildEvent["what"]) =>
-    news.filter((one) => one.what === what).map(({ shard, to }) => `${shardName(shard)} m${to}`);
+  const told = (what: RebuildEvent["stage"]) =>
+    news.filter((one) => one.stage === what).map(({ shard, to }) => `${shardName(shard)} m${to}`);
   const runToFirst = () => {
-    while (news.length === 0) run.runUntil(after(run.at, millis(1)));
+    while (news.length === 0) run.runUntil(addTime(run.at, millis(1)));
   };
   return { run, news, told, runToFirst };
 }
@@ -99,7 +99,7 @@ describe("a self-healing cluster", () => {
     runToFirst();
     run.command({ kind: "crash", replicaId: m(4) });
     run.runUntil(seconds(12));
-    expect([told("calledOff"), told("rebuilt"), news.at(-1)?.copy]).toEqual([["A m4"], ["A m5"], 5]);
+    expect([told("calledOff"), told("rebuilt"), news.at(-1)?.replica]).toEqual([["A m4"], ["A m5"], 5]);
   });
 
   it("cannot heal a shard until it has a majority again", () => {
@@ -120,7 +120,7 @@ describe("a self-healing cluster", () => {
     run.command({ kind: "addMachine" });
     run.runUntil(seconds(5));
     expect(told("rebuilt")).toEqual(["A m7", "E m7", "F m7"]);
-    expect(news.map(({ what }) => what).join()).toBe("begun,rebuilt,begun,rebuilt,begun,rebuilt");
+    expect(news.map(({ stage }) => stage).join()).toBe("begun,rebuilt,begun,rebuilt,begun,rebuilt");
   });
 
   it("reserves a new machine for replicas that are about to be replaced", () => {
@@ -162,7 +162,7 @@ describe("zones", () => {
     "each host one replica of every shard with %s placement",
     (placement) => {
       for (const seed of [1, 2, 3]) {
-        const placing = { ...DEFAULT_SHARDS, count: 12, placement, zones, seed, copies: 3 };
+        const placing = { ...DEFAULT_SHARDS, count: 12, placement, zones, seed, replicaCount: 3 };
         const named = computePlacement(placing).map((copies) =>
           copies.map((id) => zoneOf(placing, id)?.name).toSorted(),
         );
@@ -216,10 +216,13 @@ describe("random crashes, partitions and joins with healing enabled", () => {
     let copied = 0;
     for (const seed of seeds(caseCount(20, 1))) {
       const run = runSelfHealingFuzz(seed, 12);
-      let again: Pick<ShardedRun, "runUntil" | "take" | "hash"> = new ShardedRun(healingConfig(seed), tinyDataset);
+      let again: Pick<ShardedRun, "runUntil" | "applyCommand" | "hash"> = new ShardedRun(
+        healingConfig(seed),
+        tinyDataset,
+      );
       for (const { at, ...next } of run.commands) {
         again.runUntil(at);
-        again.take(next);
+        again.applyCommand(next);
         if (!(again instanceof ShardedRun) || again.sharded.state.healing.rebuilds.length === 0) continue;
         again = copyRun(again, tinyDataset);
         copied += 1;

@@ -1,9 +1,9 @@
 // K-means sharding stores similar items together, so a search can query only the nearest shards.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import type { CatalogueItem } from "../../../src/model/client/workload.ts";
 import { type MergedAnswer, probeResults } from "../../../src/model/protocol/shards/shards.ts";
@@ -35,7 +35,7 @@ describe("centroids", () => {
       const { centres, shardOf } = computeCentroids(items, count, seed);
       expect(centres).toHaveLength(count);
       for (const { id, drafts } of items) {
-        const values = present(drafts[0], "a draft").embedding.values;
+        const values = assertDefined(drafts[0], "a draft").embedding.values;
         expect(shardOf.get(id)).toBe(shardsByDistance(centres, values)[0]);
       }
     });
@@ -120,7 +120,7 @@ describe("a search of the nearest shards", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(2, { by: "nearness", nprobe: 1 }, searching), products);
     const few = answersOf(run, 5);
     run.command({ kind: "setNprobe", nprobe: undefined });
-    run.runUntil(after(run.at, millis(500)));
+    run.runUntil(addTime(run.at, millis(500)));
     const all = answersOf(run, 10);
     expect(few.some(({ recall = 1 }) => recall < 1)).toBe(true);
     expect(all.every(({ recall }) => recall === 1)).toBe(true);
@@ -133,7 +133,7 @@ describe("a search of the nearest shards", () => {
       const run = createMonitoredShardedRun(shardedTestConfig(4, { by: "nearness", count: 3 }, busy), tinyDataset);
       const answers: MergedAnswer[] = [];
       run.sharded.onAnswer = (answer) => answers.push(answer);
-      while (run.at < seconds(2)) run.runUntil(after(run.at, millis(step)));
+      while (run.at < seconds(2)) run.runUntil(addTime(run.at, millis(step)));
       run.hash();
       return answers.map(({ near }) => near);
     });
@@ -147,20 +147,20 @@ describe("a search of the nearest shards", () => {
       tinyDataset,
     );
     const [one, other] = [tinyDataset.items[0], tinyDataset.items.at(-1)].map((item) =>
-      present(item?.drafts[0], "a draft"),
+      assertDefined(item?.drafts[0], "a draft"),
     );
     const homes = () => run.clusters.flatMap(({ state }, shard) => (state.writes.length > 0 ? [shard] : []));
     for (const draft of [one, other]) {
-      const { embedding, payload } = present(draft, "a draft");
+      const { embedding, payload } = assertDefined(draft, "a draft");
       run.command({
         kind: "write",
         client: clientId(1),
         draft: { kind: "put", id: "new", values: embedding, payload },
       });
-      run.runUntil(after(run.at, seconds(1)));
+      run.runUntil(addTime(run.at, seconds(1)));
     }
     expect(homes()).toHaveLength(1);
-    expect(run.sharded.state.settled.get("new")).toBe(homes()[0]);
+    expect(run.sharded.state.pinnedShards.get("new")).toBe(homes()[0]);
   });
 
   it("is rejected under hash sharding", () => {

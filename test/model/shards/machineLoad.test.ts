@@ -36,10 +36,10 @@ describe("a machine's processor", () => {
           if (waiting > 0) busyBySecond[second] = (busyBySecond[second] ?? 0) + 1;
           waiting = Math.max(0, waiting - 1);
         }
-        const { upFor, worked, peakWorked } = loadTotalsAt(processor, millis(END), isUp(END - 1));
+        const { uptime, worked, peakWorked } = loadTotalsAt(processor, millis(END), isUp(END - 1));
         expect(toMillis(worked)).toBe(busy);
         expect(peakWorked).toBe(millis(Math.max(...busyBySecond)));
-        expect(toMillis(upFor)).toBe(END - (restart - crash));
+        expect(toMillis(uptime)).toBe(END - (restart - crash));
       }),
     );
   });
@@ -47,11 +47,11 @@ describe("a machine's processor", () => {
   it("weights recent load more than old load", () => {
     const processor = createProcessor(ZERO);
     for (let at = 0; at < 20_000; at += 20) addWork(processor, millis(at), millis(10));
-    expect(loadTotalsAt(processor, seconds(20), true).lately).toBeCloseTo(0.5, 1);
-    expect(loadTotalsAt(processor, seconds(22), true).lately).toBeCloseTo(0.25, 1);
-    expect(loadTotalsAt(processor, seconds(40), true).lately).toBeLessThan(0.01);
+    expect(loadTotalsAt(processor, seconds(20), true).recentUtilization).toBeCloseTo(0.5, 1);
+    expect(loadTotalsAt(processor, seconds(22), true).recentUtilization).toBeCloseTo(0.25, 1);
+    expect(loadTotalsAt(processor, seconds(40), true).recentUtilization).toBeLessThan(0.01);
     addWork(processor, seconds(40), seconds(20));
-    expect(loadTotalsAt(processor, seconds(55), true).lately).toBeGreaterThan(0.95);
+    expect(loadTotalsAt(processor, seconds(55), true).recentUtilization).toBeGreaterThan(0.95);
   });
 });
 

@@ -7,8 +7,8 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 it("gains write throughput from six shards on six machines, but not on three", () => {
   const worth = (shards: number, machines: number) => measureCapacity(defaultRun(1), tinyDataset, { shards, machines });
   const [alone, cut, spread] = [worth(1, 3), worth(6, 3), worth(6, 6)];
-  expect(cut.savesPerSecond).toBeLessThan(alone.savesPerSecond * 1.1);
-  expect(spread.savesPerSecond).toBeGreaterThan(alone.savesPerSecond * 1.5);
+  expect(cut.writesPerSecond).toBeLessThan(alone.writesPerSecond * 1.1);
+  expect(spread.writesPerSecond).toBeGreaterThan(alone.writesPerSecond * 1.5);
   expect(spread.searchTime).toBeLessThan(cut.searchTime);
   expect(cut.searchTime).toBeLessThan(alone.searchTime);
 });

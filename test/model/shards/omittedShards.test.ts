@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
@@ -43,8 +43,8 @@ describe("shards.omitAfter", () => {
       expect(listOutcomes(1, 4)).toEqual(["none silent"]);
       expect(listOutcomes(4, 8)).toEqual(["whole omitted"]);
       expect(listOutcomes(10, 12)).toEqual(["whole answered"]);
-      const { served, verdicts } = present(buildShardedFrame(run.sharded, 0, 1).sharded, "a frame");
-      expect(served.wrong).toBeGreaterThan(0);
+      const { searchCounts, verdicts } = assertDefined(buildShardedFrame(run.sharded, 0, 1).sharded, "a frame");
+      expect(searchCounts.wrong).toBeGreaterThan(0);
       expect(verdicts.filter(({ brokenPromise }) => brokenPromise)).toEqual([]);
     },
   );
@@ -52,9 +52,9 @@ describe("shards.omitAfter", () => {
   it("names the items that a user's search lacks", () => {
     const run = start();
     runAfter(run, 4, CRASH);
-    const { values } = present(run.sharded.state.workload.catalogue[0]?.drafts[0], "an item").embedding;
+    const { values } = assertDefined(run.sharded.state.workload.catalogue[0]?.drafts[0], "an item").embedding;
     runAfter(run, 1, { kind: "search", client: clientId(1), values, k: 20 });
-    const { outcome, missing = [] } = present(run.sharded.state.lastCommanded, "an answer");
+    const { outcome, missing = [] } = assertDefined(run.sharded.state.lastUserSearch, "an answer");
     expect(outcome).toBe("whole");
     expect(new Set(missing.map(({ shard, why }) => `${shard} ${why}`))).toEqual(new Set(["0 omitted"]));
   });

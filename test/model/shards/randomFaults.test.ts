@@ -1,6 +1,6 @@
 // Random faults hit the machines and zones of a sharded cluster, and leave nothing behind.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { commandsToActions } from "../../../src/data/scenarios/actions/commandsToActions.ts";
@@ -22,7 +22,7 @@ const MACHINE_FAULTS: readonly RandomFault[] = [
 
 function start(cluster: object = {}): ShardedRun {
   const { config } = compileInputs({ cluster, shards: SHARDS });
-  const run = createMonitoredShardedRun({ ...config, shards: present(config.shards, "shards") }, tinyDataset);
+  const run = createMonitoredShardedRun({ ...config, shards: assertDefined(config.shards, "shards") }, tinyDataset);
   run.runUntil(seconds(1));
   return run;
 }
@@ -40,7 +40,7 @@ function countFaultyReplicas({ shards }: ShardedRun): number {
         conditions.paused ||
         conditions.refusesWrites ||
         conditions.slowFactor !== 1 ||
-        network.divisions.some(({ groups }) => groups.flat().includes(id)),
+        network.partitions.some(({ groups }) => groups.flat().includes(id)),
     ),
   ).length;
 }
@@ -59,10 +59,10 @@ describe.each([
     // A zone has one replica of every shard.
     expect(countFaultyReplicas(run)).toBeOneOf(byZone ? [3] : [1, 2]);
     runAfter(run, 2, { kind: "removeMachine", machine: replicaId(1) });
-    expect(captureShardedFrame(run).gameDay?.struck).toBe(6);
+    expect(captureShardedFrame(run).randomFaults?.faultCount).toBe(6);
     runAfter(run, 4, STOP);
     expect(countFaultyReplicas(run)).toBe(0);
-    expect(captureShardedFrame(run)).toMatchObject({ gameDay: undefined, sharded: { cuts: [] } });
+    expect(captureShardedFrame(run)).toMatchObject({ randomFaults: undefined, sharded: { disconnectedLinks: [] } });
   });
 });
 
@@ -73,7 +73,7 @@ it("leaves the user's own faults in place", () => {
   runAfter(run, 1, STOP);
   const { machines, network } = run.sharded.state;
   expect(machines.filter(({ isUp }) => !isUp)).toMatchObject([{ id: 3 }]);
-  expect(network.divisions).toMatchObject([{ groups: [[1]] }]);
+  expect(network.partitions).toMatchObject([{ groups: [[1]] }]);
 });
 
 it("keeps byZone in a scenario, and drops it with the shards", () => {

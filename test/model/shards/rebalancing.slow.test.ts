@@ -1,8 +1,8 @@
 // Machines join and leave under load. Only the necessary replicas move, and no acknowledged write is lost.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId, slotOf } from "../../../src/base/ids.ts";
-import { after, millis, NEVER, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, NEVER, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { attachMonitor, MINIMAL_MONITORING, monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
@@ -37,7 +37,7 @@ describe("a machine that joins", () => {
     run.runUntil(seconds(2));
     run.command({ kind: "addMachine" });
     run.runUntil(seconds(4));
-    expect(news.map(({ what, to }) => [what, to])).toEqual([
+    expect(news.map(({ stage, to }) => [stage, to])).toEqual([
       ["begun", 7],
       ["begun", 7],
       ["arrived", 7],
@@ -67,7 +67,7 @@ describe("a machine that joins during a partition", () => {
     expect(run.sharded.state.network.groups.at(-1)).toEqual([4, 5, 6, 7]);
     run.runUntil(seconds(4));
     // Only shard D has all its replicas on that side.
-    expect(news.filter(({ what }) => what === "arrived")).toMatchObject([{ shard: 3, to: 7 }]);
+    expect(news.filter(({ stage }) => stage === "arrived")).toMatchObject([{ shard: 3, to: 7 }]);
     run.command({ kind: "heal" });
     run.runUntil(seconds(8));
     expect(run.sharded.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
@@ -140,7 +140,7 @@ describe("a replica move", () => {
     for (const replicaId of all) run.command({ kind: "resume", replicaId });
     expect(run.sharded.nextMoveAt).toBe(seconds(3));
     run.runUntil(seconds(5));
-    const arrivals = news.filter(({ what }) => what === "arrived");
+    const arrivals = news.filter(({ stage }) => stage === "arrived");
     expect(arrivals).toHaveLength(2);
     expect(arrivals.every(({ at }) => at > seconds(3))).toBe(true);
   });
@@ -151,8 +151,8 @@ describe("a replica move", () => {
     run.command({ kind: "addMachine" });
     run.command({ kind: "isolate", replicaId: replicaId(7) });
     let looks = 0;
-    const moveOn = run.sharded.moveOn.bind(run.sharded);
-    run.sharded.moveOn = () => {
+    const moveOn = run.sharded.advanceMoves.bind(run.sharded);
+    run.sharded.advanceMoves = () => {
       looks += 1;
       return moveOn();
     };
@@ -162,7 +162,7 @@ describe("a replica move", () => {
     run.command({ kind: "heal" });
     expect(run.sharded.nextMoveAt).toBeLessThanOrEqual(seconds(31.01));
     run.runUntil(seconds(33));
-    expect(news.filter(({ what }) => what === "arrived")).toHaveLength(2);
+    expect(news.filter(({ stage }) => stage === "arrived")).toHaveLength(2);
   });
 
   /** Milliseconds needed to send a large replica's disk to another machine. */
@@ -174,9 +174,9 @@ describe("a replica move", () => {
     run.command({ kind: "removeMachine", machine: replicaId(1) });
     const { state } = run.sharded;
     let waited = 0;
-    for (; state.moves[0]?.phase === "copies"; waited += 1) run.runUntil(after(run.at, millis(1)));
-    run.runUntil(after(run.at, seconds(5)));
-    expect(state.arrived).toHaveLength(1);
+    for (; state.moves[0]?.phase === "copies"; waited += 1) run.runUntil(addTime(run.at, millis(1)));
+    run.runUntil(addTime(run.at, seconds(5)));
+    expect(state.completedMoves).toHaveLength(1);
     return waited;
   }
 
@@ -193,14 +193,14 @@ describe("a replica move", () => {
     run.runUntil(seconds(1));
     run.command({ kind: "addMachine" });
     const stopped = () => run.sharded.state.moves.find(({ phase }) => phase === "stopped");
-    while (stopped() === undefined) run.runUntil(after(run.at, millis(1)));
-    const { shard, copy, from } = present(stopped(), "a copy that has stopped");
-    run.take({ command: { kind: "restart", replicaId: from }, script: true });
-    const isUp = () => run.clusters[shard]?.state.members[slotOf(copy)]?.alive;
+    while (stopped() === undefined) run.runUntil(addTime(run.at, millis(1)));
+    const { shard, replica, from } = assertDefined(stopped(), "a copy that has stopped");
+    run.applyCommand({ command: { kind: "restart", replicaId: from }, script: true });
+    const isUp = () => run.clusters[shard]?.state.members[slotOf(replica)]?.alive;
     expect(isUp()).toBe(false);
     run.runUntil(seconds(4));
     expect(isUp()).toBe(true);
-    expect(news.filter(({ what }) => what === "arrived")).toHaveLength(2);
+    expect(news.filter(({ stage }) => stage === "arrived")).toHaveLength(2);
   });
 });
 
@@ -223,11 +223,11 @@ describe("changing machines during faults", () => {
     run.command({ kind: "addMachine" });
     run.command({ kind: "crash", replicaId: replicaId(7) });
     run.command({ kind: "removeMachine", machine: replicaId(1) });
-    expect(run.sharded.state.wanted.flat()).not.toContain(7);
+    expect(run.sharded.state.targetTable.flat()).not.toContain(7);
     run.runUntil(seconds(4));
     expect(run.sharded.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6, 7]);
     run.command({ kind: "restart", replicaId: replicaId(7) });
-    expect(run.sharded.state.wanted.flat()).toContain(7);
+    expect(run.sharded.state.targetTable.flat()).toContain(7);
     run.command({ kind: "crash", replicaId: replicaId(7) });
     run.command({ kind: "removeMachine", machine: replicaId(7) });
     expect(run.sharded.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
@@ -240,7 +240,7 @@ describe("changing machines during faults", () => {
     run.runUntil(seconds(1.01));
     run.command({ kind: "crash", replicaId: replicaId(7) });
     run.runUntil(seconds(2));
-    expect(news.map(({ what }) => what)).toEqual(["begun", "begun", "calledOff", "calledOff"]);
+    expect(news.map(({ stage }) => stage)).toEqual(["begun", "begun", "calledOff", "calledOff"]);
     expect(listPendingMoves(run.sharded.state)).toEqual([]);
     run.command({ kind: "restart", replicaId: replicaId(7) });
     run.runUntil(seconds(3));
@@ -271,8 +271,8 @@ describe("machines that join, leave and die at random", () => {
       } catch (error) {
         throw new Error(`seed ${seed}, ${mode}: ${JSON.stringify(run.commands)}`, { cause: error });
       }
-      arrived += news.filter(({ what }) => what === "arrived").length;
-      calledOff += news.filter(({ what }) => what === "calledOff").length;
+      arrived += news.filter(({ stage }) => stage === "arrived").length;
+      calledOff += news.filter(({ stage }) => stage === "calledOff").length;
     }
     expect(arrived).toBeGreaterThan(caseCount(300, 120));
     expect(calledOff).toBeGreaterThan(caseCount(20, 8));

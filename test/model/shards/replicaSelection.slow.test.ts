@@ -32,11 +32,11 @@ function firstAsked(run: ShardedRun, until: number): readonly Asked[] {
   return answers
     .filter(({ askedAt }) => askedAt >= seconds(5))
     .flatMap(({ client, parts }) =>
-      parts.flatMap(({ shard, asked: [first] }) => {
-        const machine = first && run.sharded.state.table[shard]?.[first.copy - 1];
+      parts.flatMap(({ shard, queriedReplicas: [first] }) => {
+        const machine = first && run.sharded.state.table[shard]?.[first.replica - 1];
         return first === undefined || machine === undefined
           ? []
-          : [{ home: homeReplicaOf(client, 3), shard, copy: first.copy, machine }];
+          : [{ home: homeReplicaOf(client, 3), shard, copy: first.replica, machine }];
       }),
     );
 }

@@ -1,7 +1,7 @@
 // A rolling restart, by machine or by zone, keeps every shard writable.
 import { describe, expect, it } from "vitest";
 import { replicaId as m } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { measureQuorumHealth } from "../../../src/model/cluster/quorumHealth.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/defaults.ts";
@@ -28,12 +28,12 @@ function restarted(plan: Partial<RestartPlan>, isTakenBack = false) {
   const down = new Set<string>();
   let [fewest, unled] = [3, 0];
   while (state.restarts !== undefined && run.at < seconds(20)) {
-    run.runUntil(after(run.at, millis(20)));
+    run.runUntil(addTime(run.at, millis(20)));
     const now = state.machines.flatMap(({ id, isUp }) => (isUp ? [] : id));
     if (now.length === 0) continue;
     if (isTakenBack && down.size === 0) run.command({ kind: "cancelOrder" });
     down.add(now.join("+"));
-    fewest = Math.min(fewest, ...clusters.map((cluster) => measureQuorumHealth(cluster).together));
+    fewest = Math.min(fewest, ...clusters.map((cluster) => measureQuorumHealth(cluster).connectedVoters));
     unled += clusters.filter(({ members }) => !members.some((one) => one.alive && one.status.role === "leader")).length;
   }
   expect(state.machines.every(({ isUp }) => isUp)).toBe(true);

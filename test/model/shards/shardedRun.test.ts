@@ -1,8 +1,8 @@
 // A sharded cluster routes requests to independent shards on shared machines and merges their answers.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, isReplica, replicaId, slotOf } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { RunObserver } from "../../../src/model/cluster/observer.ts";
@@ -35,7 +35,7 @@ describe("a cluster with one shard", () => {
       for (const timed of randomMachineFaults(seed, 3, seconds(10))) {
         for (const run of [store, cluster]) {
           run.runUntil(timed.at);
-          run.take(timed);
+          run.applyCommand(timed);
         }
       }
       for (const run of [store, cluster]) run.runUntil(seconds(12));
@@ -48,12 +48,12 @@ describe("a cluster with one shard", () => {
 /** What the searches of a quiet run answer, in the order in which they were asked. */
 function answersOf(cluster: InlineRun, until: number): readonly (readonly Neighbour[])[] {
   const answers = new Map<number, readonly Neighbour[]>();
-  cluster.state.surroundings = {
+  cluster.state.shared = {
     catalogue: cluster.state.workload.catalogue,
-    reached: ({ deliverAt }) => deliverAt,
-    lateBy: () => seconds(0),
-    holdsBack: () => seconds(0),
-    written: () => undefined,
+    scheduleArrival: ({ deliverAt }) => deliverAt,
+    queueDelay: () => seconds(0),
+    otherShardsDelay: () => seconds(0),
+    onDiskWrite: () => undefined,
     client: (_, { input, effects }) => {
       for (const effect of effects) {
         if (effect.kind === "send" && input.kind === "ask" && effect.message.kind === "readRequest") {
@@ -101,12 +101,12 @@ describe("merged answers", () => {
     // r2 of A stands on m2, r2 of B on m3: neither hears its leader any more.
     run.command({ kind: "cut", from: replicaId(1), to: replicaId(2) });
     run.command({ kind: "cut", from: replicaId(2), to: replicaId(3) });
-    const inA = present(
+    const inA = assertDefined(
       products.items.find(({ id, drafts }) => shardByHash(id, 2) === 0 && drafts.length > 1),
       "an item of A",
     );
-    const near = present(inA.drafts[1], "its second state");
-    const fresh = present(
+    const near = assertDefined(inA.drafts[1], "its second state");
+    const fresh = assertDefined(
       Array.from({ length: 9 }, (_, at) => `fresh-${at}`).find((id) => shardByHash(id, 2) === 1),
       "an id in B",
     );
@@ -114,9 +114,9 @@ describe("merged answers", () => {
       const draft = { kind: "put", id, values: near.embedding, payload: near.payload } as const;
       run.command({ kind: "write", client: clientId(1), draft });
     }
-    run.runUntil(after(run.at, millis(70)));
+    run.runUntil(addTime(run.at, millis(70)));
     run.command({ kind: "search", client: clientId(2), values: near.embedding, k: 100 });
-    run.runUntil(after(run.at, millis(40)));
+    run.runUntil(addTime(run.at, millis(40)));
     run.hash();
     const [answer] = run.sharded.state.answers;
     expect(answer?.outcome).toBe("whole");
@@ -171,7 +171,7 @@ describe("the layer above the shards", () => {
     const run = new ShardedRun(shardedTestConfig(6, { count: 3, machines: 3 }, { workload }), tinyDataset);
     run.runUntil(seconds(5));
     run.hash();
-    expect(run.sharded.state.router.open.length).toBeLessThan(2);
+    expect(run.sharded.state.router.openRequests.length).toBeLessThan(2);
   });
 
   it.each([
@@ -183,7 +183,8 @@ describe("the layer above the shards", () => {
     ],
   ] as const)("isolates only the named machine, and %s", (_, way, expected) => {
     const run = new ShardedRun(shardedTestConfig(1, {}, way), tinyDataset);
-    const cutIn = () => run.clusters.map(({ state }) => [...state.network.links.values()].some(({ cut }) => cut));
+    const cutIn = () =>
+      run.clusters.map(({ state }) => [...state.network.links.values()].some(({ isDisconnected }) => isDisconnected));
     run.command({ kind: "partition", groups: [[replicaId(1)]] });
     expect(cutIn()).toEqual([true, false, false, false, true, true]);
     run.command({ kind: "isolate", replicaId: replicaId(4) });
@@ -210,7 +211,7 @@ describe("a client of several shards", () => {
     run.sharded.onAnswer = (answer) => {
       parts += answer.parts.length;
       // A read can be hedged more than once, and each hedge is charged to the budget.
-      for (const { asked } of answer.parts) secondly += asked.length - 1;
+      for (const { queriedReplicas } of answer.parts) secondly += queriedReplicas.length - 1;
     };
     run.runUntil(seconds(30));
     run.hash();
@@ -246,8 +247,8 @@ describe("a machine with replicas of several shards", () => {
         replica: () => undefined,
         client: () => undefined,
         fact: () => undefined,
-        lost: () => undefined,
-        sent: ({ sentAt, leavesAt = sentAt }) => held.push(leavesAt - sentAt),
+        onMessageLost: () => undefined,
+        onSend: ({ sentAt, leavesAt = sentAt }) => held.push(leavesAt - sentAt),
       };
       cluster.state.observer = watched;
     }

@@ -1,8 +1,8 @@
 // After a leader crash, clients wait only for the election and one write.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../../src/base/ids.ts";
-import { between, type Micros, micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
+import { type Micros, micros, millis, seconds, timeBetween, toMillis } from "../../../src/base/units.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../src/model/cluster/world.ts";
@@ -31,7 +31,7 @@ function runOf(parts: object, seed: number): InlineRun {
 function outageOf(parts: object, seed: number, silent = false, struck?: ReplicaId): Outage {
   const run = runOf(parts, seed);
   run.runUntil(micros(seconds(4) + seed * 7_919));
-  const { id } = present(liveLeader(run.state), "a leader");
+  const { id } = assertDefined(liveLeader(run.state), "a leader");
   expect(struck ?? id).toBe(id);
   const died = run.state.now;
   run.command(silent ? { kind: "crash", replicaId: id } : { kind: "crash", replicaId: id, silent });
@@ -42,16 +42,16 @@ function outageOf(parts: object, seed: number, silent = false, struck?: ReplicaI
     else if (kind === "writeAcknowledged" && newLeader !== undefined) firstWrite ??= at;
   };
   run.state.observer = combineObservers([{ fact }]);
-  while (firstWrite === undefined && between(died, run.state.now) < seconds(20)) run.step();
+  while (firstWrite === undefined && timeBetween(died, run.state.now) < seconds(20)) run.step();
   return {
-    newLeader: toMillis(between(died, present(newLeader, "a new leader"))),
-    firstWrite: toMillis(between(died, present(firstWrite, "a first write"))),
+    newLeader: toMillis(timeBetween(died, assertDefined(newLeader, "a new leader"))),
+    firstWrite: toMillis(timeBetween(died, assertDefined(firstWrite, "a first write"))),
   };
 }
 
 function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
-  return present(sorted[Math.floor(sorted.length / 2)], "a median");
+  return assertDefined(sorted[Math.floor(sorted.length / 2)], "a median");
 }
 
 const colours = { dataset: "colours", writesPerSecond: 30 };
@@ -110,6 +110,6 @@ it("nine replicas cut into 5, 2 and 2 write again as soon as the five have a lea
   };
   run.state.observer = combineObservers([{ fact }]);
   run.runFor(seconds(3));
-  const newLeader = present(leads[0], "a new leader");
-  expect(between(newLeader, present(written[0], "a write"))).toBeLessThanOrEqual(millis(100));
+  const newLeader = assertDefined(leads[0], "a new leader");
+  expect(timeBetween(newLeader, assertDefined(written[0], "a write"))).toBeLessThanOrEqual(millis(100));
 });

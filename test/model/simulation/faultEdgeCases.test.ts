@@ -16,7 +16,7 @@ const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 
 function verdict(run: InlineRun, name: VerdictName): Verdict {
   const found = monitorOf(run.state)
-    .judged(run.state)
+    .listVerdicts(run.state)
     .find((candidate) => candidate.name === name);
   if (found === undefined) throw new Error(`no verdict ${name}`);
   return found;
@@ -35,8 +35,8 @@ describe("limited bandwidth", () => {
     run.state.observer = {
       replica: () => {},
       client: () => {},
-      sent: () => {},
-      lost: (flight) => void lost.push(flight),
+      onSend: () => {},
+      onMessageLost: (flight) => void lost.push(flight),
       fact: () => {},
     };
     const { quality } = run.state.config.network;

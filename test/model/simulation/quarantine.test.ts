@@ -41,7 +41,7 @@ it("quorum reads keep their guarantees when the other reachable replica is stale
     run.command({ kind: "heal" });
     run.runFor(seconds(1));
     const ofReads = monitorOf(run.state)
-      .judged(run.state)
+      .listVerdicts(run.state)
       .filter(({ name }) => READS.includes(name));
     const unkept = ofReads.filter(({ brokenPromise }) => brokenPromise);
     expect({ seed, unkept }).toEqual({ seed, unkept: [] });

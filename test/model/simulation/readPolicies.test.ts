@@ -1,6 +1,6 @@
 // How each read policy behaves when r1 is isolated with its client while the other replicas elect a new leader.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import type { ReadPolicy, Rules } from "../../../src/model/protocol/config/config.ts";
@@ -26,7 +26,7 @@ function deposedLeader(policy: ReadPolicy, rules: Partial<Rules> = {}): TestClus
   c.isolate([r1]);
   c.runUntil(() => c.leader() !== r1, { within: seconds(3) });
   c.runFor(millis(200));
-  c.upsert(present(c.leader(), "a new leader"), "new");
+  c.upsert(assertDefined(c.leader(), "a new leader"), "new");
   c.runFor(seconds(1));
   expect(c.receipt("new").outcome).toBe("acknowledged");
   expect(c.replica(r1).role).toBe("leader");

@@ -32,8 +32,8 @@ class DurabilityChecker {
     this.#run.state.observer = {
       replica: () => {},
       client: () => {},
-      sent: (flight) => this.#sent(flight),
-      lost: () => {},
+      onSend: (flight) => this.#sent(flight),
+      onMessageLost: () => {},
       fact: (event) => this.#fact(event),
     };
   }
@@ -121,7 +121,7 @@ function hunt({ seeds, parts, bias, slowest }: Hunt): DurabilityChecker["counts"
     }
     injectWeightedFaults(run, bias, seconds(5), () => false);
     const unkept = monitorOf(run.state)
-      .judged(run.state)
+      .listVerdicts(run.state)
       .filter(({ brokenPromise }) => brokenPromise);
     expect({ seed, broken: broken.slice(0, 3), unkept }).toEqual({ seed, broken: [], unkept: [] });
     expect(monitorOf(run.state).lostWrites, `seed ${seed}`).toBe(0);

@@ -1,7 +1,7 @@
 // HNSW (Malkov and Yashunin 2018): graph invariants, recall, and determinism for a given insertion log.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { rngStream } from "../../../src/base/rng.ts";
 import { compileSimdKernel } from "../../../src/host/kernel.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
@@ -19,7 +19,7 @@ const SHAPE: HnswParams = { m: 8, efConstruction: 48 };
 function graphOf(insertions: readonly Insertion[], shape = SHAPE, kernel: Kernel = scalarKernel()): HnswGraph {
   const dimension = insertions[0]?.item.embedding.values.length ?? 1;
   const graph = new HnswGraph(kernel, dimension, shape);
-  graph.follow(insertions, Number.POSITIVE_INFINITY);
+  graph.syncWith(insertions, Number.POSITIVE_INFINITY);
   return graph;
 }
 
@@ -105,7 +105,7 @@ describe("a graph", () => {
 
   it("is the same with every kernel, and in every engine", () => {
     expect(graphFingerprint(scalarKernel())).toBe(EXPECTED_GRAPH_FINGERPRINT);
-    const simd = present(compileSimdKernel(), "SIMD in this engine");
+    const simd = assertDefined(compileSimdKernel(), "SIMD in this engine");
     for (const dimension of [3, 16, 50]) {
       const items = journalOf(clusteredItems(dimension, dimension, 300));
       const [one, other] = [scalarKernel(), simd()].map((kernel) => graphOf(items, SHAPE, kernel));
@@ -127,7 +127,7 @@ describe("a graph", () => {
   });
 
   it("traverses filtered-out nodes without returning them", () => {
-    const query = present(journal[17], "an insertion").item;
+    const query = assertDefined(journal[17], "an insertion").item;
     const isEven = ({ id }: { readonly id: string }) => Number(id.slice(1)) % 2 === 0;
     const { nodes } = graph.search(query.embedding, 64, isEven);
     const ids = nodes.map(({ node }) => graph.insertion(node).item.id);
@@ -162,8 +162,8 @@ describe("a graph", () => {
 
   it("handles zero and one node", () => {
     const one = journal.slice(0, 1);
-    expect(graphOf([]).search(present(one[0], "one").item.embedding, 5, everybody).nodes).toEqual([]);
-    expect(graphOf(one).search(present(one[0], "one").item.embedding, 5, everybody).nodes).toHaveLength(1);
+    expect(graphOf([]).search(assertDefined(one[0], "one").item.embedding, 5, everybody).nodes).toEqual([]);
+    expect(graphOf(one).search(assertDefined(one[0], "one").item.embedding, 5, everybody).nodes).toHaveLength(1);
   });
 });
 
@@ -179,7 +179,7 @@ describe("undoing and redoing insertions", () => {
         for (const { kept, branch, added } of stops) {
           const target = [...journal.slice(0, kept), ...(branches[branch] ?? []).slice(0, added)];
           expect(graph.missing(target)).toBeLessThanOrEqual(target.length);
-          expect(graph.follow(target, Number.POSITIVE_INFINITY)).toBe(true);
+          expect(graph.syncWith(target, Number.POSITIVE_INFINITY)).toBe(true);
           expect(graph.missing(target)).toBe(0);
           expect(linksOf(graph)).toEqual(linksOf(graphOf(target, { m: 4, efConstruction: 16 })));
         }
@@ -190,10 +190,10 @@ describe("undoing and redoing insertions", () => {
 
   it("is possible in portions", () => {
     const graph = new HnswGraph(scalarKernel(), 12, SHAPE);
-    expect(graph.follow(journal, 100)).toBe(false);
+    expect(graph.syncWith(journal, 100)).toBe(false);
     expect(graph.missing(journal)).toBe(120);
-    expect(graph.follow(journal, 100)).toBe(false);
-    expect(graph.follow(journal, 100)).toBe(true);
+    expect(graph.syncWith(journal, 100)).toBe(false);
+    expect(graph.syncWith(journal, 100)).toBe(true);
     expect(linksOf(graph)).toEqual(linksOf(graphOf(journal)));
   });
 
@@ -205,7 +205,7 @@ describe("undoing and redoing insertions", () => {
     const ids = () => graph.search(first.item.embedding, 300, everybody).nodes.map(({ node }) => node);
     expect(ids()).not.toContain(0);
     expect(ids()).toContain(220);
-    graph.follow([first, second, ...rest], 0);
+    graph.syncWith([first, second, ...rest], 0);
     expect(ids()).toContain(0);
   });
 });

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { rngStream } from "../../../src/base/rng.ts";
 import type { Item } from "../../../src/model/protocol/item.ts";
 import {
-  advanceGraph,
   dropOtherGraphs,
+  extendGraph,
   graphsInMemory,
   missingInsertions,
 } from "../../../src/model/vector/hnswCache.ts";
@@ -20,7 +20,7 @@ function held(items: readonly Item[]): ReadonlyMap<string, Item> {
 
 function built(items: readonly Item[], seed: number): Journal {
   const journal = createJournal(items, rngStream(seed, 1));
-  advanceGraph(journal, SHAPE, whole);
+  extendGraph(journal, SHAPE, whole);
   return journal;
 }
 
@@ -54,7 +54,7 @@ describe("cached graphs", () => {
   function rewritten(owner: number, count: number, data = items): readonly Journal[] {
     return Array.from({ length: count }, (_, at) => {
       const journal = createJournal(data, rngStream(100 * owner + at, 1));
-      advanceGraph(journal, SHAPE, whole, owner);
+      extendGraph(journal, SHAPE, whole, owner);
       return journal;
     });
   }

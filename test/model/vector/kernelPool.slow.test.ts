@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
 import { MAX_SHARED_LENGTH, poolKernels } from "../../../src/model/vector/kernelPool.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
@@ -32,7 +32,7 @@ describe("pooled kernels", () => {
           return { mark, kernel, view: kernel.memory(0).fill(mark) };
         });
         for (const [at, wanted] of steps) {
-          const user = present(users[at], "a user");
+          const user = assertDefined(users[at], "a user");
           const kept = user.view.length;
           const view = user.kernel.memory(wanted);
           expect(view.length).toBeGreaterThanOrEqual(wanted);
@@ -50,6 +50,6 @@ describe("pooled kernels", () => {
     const [pooled, alone] = [new ItemMatrix(simdKernel(), items, 0), new ItemMatrix(scalarKernel(), items)];
     for (const { embedding } of items.slice(0, 5))
       expect(pooled.nearest(embedding, 3)).toEqual(alone.nearest(embedding, 3));
-    expect(pooled.scored).toBeLessThan(items.length);
+    expect(pooled.scoredCount).toBeLessThan(items.length);
   });
 });

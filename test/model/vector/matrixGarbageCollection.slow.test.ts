@@ -2,7 +2,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterEach, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { compileSimdKernel } from "../../../src/host/kernel.ts";
 import { installKernels, type KernelFactory, scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
 import { findNearest, forgetMatrix } from "../../../src/model/vector/exactSearch.ts";
@@ -31,9 +31,9 @@ function searched(make: KernelFactory): { readonly owner: object; readonly kerne
   });
   const items = embeddings(1, 64, 1_000).map((embedding, at) => itemWith(`i${at}`, embedding));
   const owner = {};
-  expect(findNearest(owner, () => items, present(items[7], "an item").embedding, 1)[0]?.item.id).toBe("i7");
+  expect(findNearest(owner, () => items, assertDefined(items[7], "an item").embedding, 1)[0]?.item.id).toBe("i7");
   expect(kernels).toHaveLength(1);
-  return { owner, kernel: present(kernels[0], "a kernel") };
+  return { owner, kernel: assertDefined(kernels[0], "a kernel") };
 }
 
 /** Like `searched`, but lets the owner become unreachable. */
@@ -44,7 +44,7 @@ function searchedOnce(make: KernelFactory): WeakRef<object> {
 afterEach(() => installKernels(scalarKernel));
 
 it.each([
-  ["with SIMD", present(compileSimdKernel(), "SIMD in this engine")],
+  ["with SIMD", assertDefined(compileSimdKernel(), "SIMD in this engine")],
   ["in plain script", scalarKernel],
 ])("the memory of a matrix %s stays while its owner does, and goes with it", async (_, make) => {
   const kept = searched(make);

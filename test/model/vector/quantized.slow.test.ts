@@ -1,7 +1,7 @@
 // Quantized rows let an exact search skip most rows without changing its result.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { nextFraction, type RngState, rngStream, Stream } from "../../../src/base/rng.ts";
 import { compileSimdKernel } from "../../../src/host/kernel.ts";
 import type { Embedding, Item } from "../../../src/model/protocol/item.ts";
@@ -12,7 +12,7 @@ import { MIN_ERROR_BOUND, quantizeQuery, RowQuantizer } from "../../../src/model
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { embeddings, itemWith } from "../../support/vectors.ts";
 
-const kernels = [scalarKernel, present(compileSimdKernel(), "SIMD in this engine")] as const;
+const kernels = [scalarKernel, assertDefined(compileSimdKernel(), "SIMD in this engine")] as const;
 
 const shapes = ["random", "clusters", "duplicates", "equal", "spikes", "ascending"] as const;
 type Shape = (typeof shapes)[number];
@@ -27,8 +27,8 @@ function near(rng: RngState, centre: Float32Array, size: number): Float32Array {
 }
 
 function vectorOf(shape: Shape, rng: RngState, centres: readonly Float32Array[], at: number): Float32Array {
-  const first = present(centres[0], "a centre");
-  const some = present(centres[Math.floor(nextFraction(rng) * centres.length)], "a centre");
+  const first = assertDefined(centres[0], "a centre");
+  const some = assertDefined(centres[Math.floor(nextFraction(rng) * centres.length)], "a centre");
   switch (shape) {
     case "random":
       return noise(rng, first.length, 1);
@@ -96,7 +96,7 @@ class MatrixComparison {
     expect(plain).toHaveLength(Math.min(k, this.#held.size));
     for (const matrix of this.#coarse) {
       expect(answer(matrix, query, k), why).toEqual(plain);
-      if (matrix.scored < this.#held.size) this.short += 1;
+      if (matrix.scoredCount < this.#held.size) this.short += 1;
     }
   }
 }
@@ -119,7 +119,7 @@ describe("a search that skips rows", () => {
           const [query, other, ...rest] = vectors(shape, seed, numbers, count + 2);
           const alike = new MatrixComparison(rest.map((embedding, at) => itemWith(`i${(at * 7) % 1_009}`, embedding)));
           const [stranger] = embeddings(seed, numbers, 1);
-          for (const one of [query, other, stranger]) alike.expectAlike(present(one, "a query"), asked, shape);
+          for (const one of [query, other, stranger]) alike.expectAlike(assertDefined(one, "a query"), asked, shape);
           short.set(shape, (short.get(shape) ?? 0) + alike.short);
         },
       ),
@@ -147,7 +147,7 @@ describe("a search that skips rows", () => {
         fc.integer({ min: 1, max: 12 }),
         (shape, changes, k) => {
           const [query, ...pool] = vectors(shape, changes.length, 33, 501);
-          const asked = present(query, "a query");
+          const asked = assertDefined(query, "a query");
           const alike = new MatrixComparison(pool.slice(0, 30).map((embedding, at) => itemWith(`i${at}`, embedding)));
           const before: (readonly [string, Item | undefined])[] = [];
           const set = (id: string, item: Item | undefined): void => {
@@ -155,7 +155,8 @@ describe("a search that skips rows", () => {
             alike.set(id, item);
           };
           for (const [at, one] of changes.entries()) {
-            if (one.kind === "put") set(`i${one.place}`, itemWith(`i${one.place}`, present(pool[one.vector], "one")));
+            if (one.kind === "put")
+              set(`i${one.place}`, itemWith(`i${one.place}`, assertDefined(pool[one.vector], "one")));
             if (one.kind === "delete") set(`i${one.place}`, undefined);
             const last = one.kind === "undo" ? before.pop() : undefined;
             if (last !== undefined) alike.set(...last);
@@ -172,13 +173,13 @@ describe("a search that skips rows", () => {
 
   it("orders equal scores by id, and computes every score where nothing can be passed over", () => {
     const [same] = embeddings(1, 64, 1);
-    const embedding = present(same, "a vector");
+    const embedding = assertDefined(same, "a vector");
     const items = Array.from({ length: 500 }, (_, at) => itemWith(`i${(at * 7) % 500}`, embedding));
     const matrix = new ItemMatrix(scalarKernel(), items, 0);
     for (let turn = 0; turn < 2; turn += 1) {
       const found = matrix.nearest(embedding, 3).map(({ item }) => item.id);
       expect(found).toEqual(["i0", "i1", "i10"]);
-      expect(matrix.scored).toBe(500);
+      expect(matrix.scoredCount).toBe(500);
     }
   });
 
@@ -199,10 +200,10 @@ describe("a search that skips rows", () => {
     const scored = (rows: number, dimension: number): readonly number[] => {
       const [query, ...rest] = embeddings(dimension, dimension, rows + 1);
       const items = rest.map((embedding, at) => itemWith(`i${at}`, embedding));
-      const matrix = new ItemMatrix(present(kernels[1], "a kernel")(), items);
+      const matrix = new ItemMatrix(assertDefined(kernels[1], "a kernel")(), items);
       return [1, 2, 3].map(() => {
-        expect(matrix.nearest(present(query, "a query"), 10)).toHaveLength(10);
-        return matrix.scored;
+        expect(matrix.nearest(assertDefined(query, "a query"), 10)).toHaveLength(10);
+        return matrix.scoredCount;
       });
     };
     const [first, second, third = Number.NaN] = scored(16_000, 128);
@@ -245,7 +246,7 @@ class QuantizedRow {
 
   part(query: Float32Array): number {
     const codes = new Int16Array(query.length);
-    const coded = present(quantizeQuery(query, codes), "a query's codes");
+    const coded = assertDefined(quantizeQuery(query, codes), "a query's codes");
     let dot = 0;
     for (const [at, code] of codes.entries()) dot += code * (this.#codes[at] ?? 0);
     expect(Math.abs(dot)).toBeLessThan(2 ** 31);
@@ -262,7 +263,7 @@ describe("the quantization error bound", () => {
     for (const length of lengths) {
       for (const shape of shapes) {
         const [row, ...queries] = vectors(shape, length, length, 20).map(({ values }) => values);
-        const coded = new QuantizedRow(present(row, "a row"));
+        const coded = new QuantizedRow(assertDefined(row, "a row"));
         for (const query of [...queries, new Float32Array(length).fill(1), coded.rest]) {
           expect(coded.part(query), `${shape} of ${length}`).toBeLessThanOrEqual(1);
         }

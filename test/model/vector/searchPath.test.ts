@@ -1,11 +1,11 @@
 // The recorded path of a search is the path that the search took through the graph.
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { rngStream } from "../../../src/base/rng.ts";
 import { MAX_PATH_LINKS } from "../../../src/model/protocol/search/indexReports.ts";
 import { approximateNearest, stepsOfSearch } from "../../../src/model/vector/approximateSearch.ts";
-import { advanceGraph } from "../../../src/model/vector/hnswCache.ts";
+import { extendGraph } from "../../../src/model/vector/hnswCache.ts";
 import { createJournal } from "../../../src/model/vector/hnswInsertionLog.ts";
 import { caseCount } from "../../support/cases.ts";
 import { clusteredEmbeddings, clusteredItems } from "../../support/clusteredVectors.ts";
@@ -17,21 +17,21 @@ function searchOf({ seed = 1, count = 200, m = 4, ef = 5, k = 5, deleted = 0 }) 
   const all = clusteredItems(seed, DIMENSION, count);
   const journal = createJournal(all, rngStream(seed, 1));
   const index = { kind: "hnsw", m, efConstruction: 16, ef, replicas: "all" } as const;
-  const indexed = { journal, index, items: new Map(all.slice(deleted).map((item) => [item.id, item])), owner: 1 };
-  const query = present(clusteredEmbeddings(seed, DIMENSION, 1, count)[0], "a query");
-  const path = present(stepsOfSearch(indexed, query, k), "a path");
-  const graph = present(advanceGraph(journal, index, Number.POSITIVE_INFINITY, 1), "a graph");
+  const indexed = { journal, index, items: new Map(all.slice(deleted).map((item) => [item.id, item])), graphOwner: 1 };
+  const query = assertDefined(clusteredEmbeddings(seed, DIMENSION, 1, count)[0], "a query");
+  const path = assertDefined(stepsOfSearch(indexed, query, k), "a path");
+  const graph = assertDefined(extendGraph(journal, index, Number.POSITIVE_INFINITY, 1), "a graph");
   const ids = journal.insertions.map(({ item }) => item.id);
   const linksOf = (id: string, layer: number) => graph.neighbours(ids.indexOf(id), layer).map((node) => ids[node]);
   const scoreOf = (id: string) =>
     cosine(
       query.values,
-      present(
+      assertDefined(
         all.find((item) => item.id === id),
         id,
       ).embedding.values,
     );
-  return { path, linksOf, scoreOf, indexed, results: present(approximateNearest(indexed, query, k), "results") };
+  return { path, linksOf, scoreOf, indexed, results: assertDefined(approximateNearest(indexed, query, k), "results") };
 }
 
 it("lists exactly the links that the search checked, and ends with the search's results", () => {
@@ -46,7 +46,7 @@ it("lists exactly the links that the search checked, and ends with the search's 
   fc.assert(
     fc.property(searches, (search) => {
       const { path, linksOf, scoreOf, indexed, results } = searchOf(search);
-      expect(path.found).toEqual(results.map(({ item }) => item.id));
+      expect(path.foundIds).toEqual(results.map(({ item }) => item.id));
       const seen = new Set<string | undefined>();
       for (const [position, { id, layer, score, isDead, from, checked }] of path.steps.entries()) {
         // Only the lowest layer remembers the nodes that it has seen.
@@ -60,7 +60,7 @@ it("lists exactly the links that the search checked, and ends with the search's 
         else if (before?.layer === layer) expect(before.checked.map((node) => node.id)).toContain(id);
         else expect(before).toMatchObject({ id, layer: layer + 1 });
       }
-      expect(1 + path.steps.flatMap(({ checked }) => checked).length).toBe(path.looked);
+      expect(1 + path.steps.flatMap(({ checked }) => checked).length).toBe(path.scoredCount);
     }),
     { numRuns: caseCount(500, 40) },
   );
@@ -68,14 +68,14 @@ it("lists exactly the links that the search checked, and ends with the search's 
 
 it("stops listing links at the limit, but still knows how each step was reached", () => {
   const { path } = searchOf({ count: 1_500, m: 16, ef: 300 });
-  expect(path.looked).toBeGreaterThan(MAX_PATH_LINKS);
+  expect(path.scoredCount).toBeGreaterThan(MAX_PATH_LINKS);
   expect(path.steps.flatMap(({ checked }) => checked)).toHaveLength(MAX_PATH_LINKS);
   expect(path.steps.slice(1).filter(({ from }) => from === undefined)).toEqual([]);
 });
 
 it("lists each link of the lowest layer once, unless the graph is too large to draw", () => {
   const { path, linksOf } = searchOf({});
-  const links = present(path.graph, "the links");
+  const links = assertDefined(path.graph, "the links");
   const expected = new Set(links.flat().flatMap((id) => linksOf(id, 0).map((to) => [id, to].sort().join())));
   expect(new Set(links.flat()).size).toBe(200);
   expect(links.map((ends) => ends.toSorted().join()).sort()).toEqual([...expected].sort());

@@ -1,5 +1,5 @@
 // What the rig needs to know about a database. Adapters run only inside a run's namespaces.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 
 /** The timeout of the rig's own questions to a server. */
@@ -95,5 +95,5 @@ export function cachePerHost<Value>(create: (host: Host) => Value): (host: Host)
 
 /** The server beside which the simulation places this client. */
 export function findHomeHost({ members }: Pick<Layout, "members">, slot: number): Host {
-  return present(members.toSorted((a, b) => a.ip.localeCompare(b.ip))[slot % members.length], "a server");
+  return assertDefined(members.toSorted((a, b) => a.ip.localeCompare(b.ip))[slot % members.length], "a server");
 }

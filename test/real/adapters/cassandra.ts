@@ -1,5 +1,5 @@
 // Cassandra with a vector index, in one data centre. Every node is a peer, and any node coordinates any request.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
@@ -16,7 +16,9 @@ async function findKeys(layout: Layout, count: number): Promise<ShardKeys> {
   const driver = createDriver(layout);
   await driver.connect();
   const listReplicas = (key: string): readonly string[] =>
-    driver.getReplicas(KEYSPACE, Buffer.from(key)).map(({ address }) => present(names.get(address), "a node's name"));
+    driver
+      .getReplicas(KEYSPACE, Buffer.from(key))
+      .map(({ address }) => assertDefined(names.get(address), "a node's name"));
   try {
     return findShardKeys(layout.shards, listReplicas, count);
   } finally {
@@ -26,7 +28,7 @@ async function findKeys(layout: Layout, count: number): Promise<ShardKeys> {
 
 export function createAdapter(layout: Layout): Adapter {
   const { members, shards, workload } = layout;
-  const first = present(members[0], "a node");
+  const first = assertDefined(members[0], "a node");
   const direct = cachePerHost(connectTo);
   // The search for Java blocks the process, so a restart must not repeat it.
   let java: Java | undefined;
@@ -38,7 +40,7 @@ export function createAdapter(layout: Layout): Adapter {
         kind: "server",
         prepare(folder) {
           java ??= findJava();
-          return prepareNode(host, folder, layout, java, present(findJars(), "Cassandra's jars"));
+          return prepareNode(host, folder, layout, java, assertDefined(findJars(), "Cassandra's jars"));
         },
       },
     ],
@@ -50,7 +52,7 @@ export function createAdapter(layout: Layout): Adapter {
           MAX_START_SECONDS,
           async () => (await countPeers(direct(host))) === members.length - 1,
         );
-      await createTable(direct(first), present(shards[0], "a shard").length);
+      await createTable(direct(first), assertDefined(shards[0], "a shard").length);
       for (const host of members)
         await waitFor(`the index on ${host.name}`, MAX_START_SECONDS, () =>
           searchItems(direct(host), ADMIN_TIMEOUT_MS),

@@ -1,7 +1,7 @@
 // Moves a client that knows only one address between the nodes, as a load balancer on its side of the network would.
 import { once } from "node:events";
 import { connect } from "node:net";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { limitTime } from "../rig/waiting.ts";
@@ -60,7 +60,7 @@ export function createLoadBalancer(
     const forward = async (): Promise<Value> => {
       for (let tried = 0; tried < members.length; tried += 1) {
         if (await checks.isListening(host)) return request(host);
-        const next = present(members[(members.indexOf(host) + 1) % members.length], "the next node");
+        const next = assertDefined(members[(members.indexOf(host) + 1) % members.length], "the next node");
         if (current === host) current = next;
         host = next;
       }

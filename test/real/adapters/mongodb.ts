@@ -1,6 +1,6 @@
 // A MongoDB replica set, through the official driver.
 import { type Collection, MongoClient, ReadPreference } from "mongodb";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
 import { ADMIN_TIMEOUT_MS, type Adapter, cachePerHost, MAX_START_SECONDS, toWrittenItems } from "./adapter.ts";
@@ -19,7 +19,7 @@ function itemsOf(client: MongoClient): Collection<{ _id: string }> {
 }
 
 export function createAdapter({ members, settings }: Layout): Adapter {
-  const first = present(members[0], "the first primary");
+  const first = assertDefined(members[0], "the first primary");
   const direct = cachePerHost(
     ({ ip }) =>
       new MongoClient(`mongodb://${ip}`, { directConnection: true, serverSelectionTimeoutMS: ADMIN_TIMEOUT_MS }),

@@ -3,7 +3,7 @@
 
 import { Client } from "@opensearch-project/opensearch";
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host, Layout } from "../rig/layout.ts";
@@ -44,7 +44,7 @@ function readHits(body: unknown): Items {
 
 export function createAdapter(layout: Layout): Adapter {
   const { members, controllers, settings, shards, workload } = layout;
-  const first = present(members[0], "a data node");
+  const first = assertDefined(members[0], "a data node");
   const nodes = [...members, ...controllers.filter((host) => !includesHost(members, host))];
   const direct = cachePerHost(
     (host) => new Client({ node: urlOf(host), requestTimeout: ADMIN_TIMEOUT_MS, maxRetries: 0 }),
@@ -134,7 +134,7 @@ export function createAdapter(layout: Layout): Adapter {
       const locate = (id: string, shard: number) => ({
         index: INDEX,
         id,
-        routing: present(routes.get(shard), "a route"),
+        routing: assertDefined(routes.get(shard), "a route"),
       });
       const query = { index: INDEX, size: workload.k, ...(searchesPrimary && { preference: "_primary" }) };
       return {

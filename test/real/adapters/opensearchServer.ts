@@ -1,7 +1,7 @@
 // Starts an OpenSearch node that is light enough for several to share one computer.
 import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { includesHost } from "./adapter.ts";
 import { findOpenSearchHome } from "./serverVersions.ts";
@@ -46,7 +46,7 @@ function listNodeSettings(host: Host, { members, controllers, settings }: Layout
  * true for the first start of the first cluster manager, and never after a disk loss, which would found a second cluster.
  */
 export function prepareNode(host: Host, folder: string, layout: Layout, foundsCluster: boolean): readonly string[] {
-  const installed = present(findOpenSearchHome(), "OpenSearch's folder");
+  const installed = assertDefined(findOpenSearchHome(), "OpenSearch's folder");
   if (!existsSync(join(folder, "lib"))) {
     for (const part of ["config", "modules/transport-netty4"])
       cpSync(join(installed, part), join(folder, part), { recursive: true });

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
 import { ADMIN_TIMEOUT_MS, type Adapter, includesHost, MAX_START_SECONDS, type Role, type Service } from "./adapter.ts";
@@ -64,7 +64,7 @@ async function listSynchronous(host: Host): Promise<readonly string[]> {
 
 export function createAdapter(layout: Layout): Adapter {
   const { members, controllers, settings, shards } = layout;
-  const first = present(members[0], "the first primary");
+  const first = assertDefined(members[0], "the first primary");
   const synchronousCount = settings.synchronous_mode
     ? Math.min(Number(settings.synchronous_node_count), members.length - 1)
     : 0;
@@ -98,7 +98,7 @@ export function createAdapter(layout: Layout): Adapter {
     },
     async bootstrap(start) {
       for (const host of controllers) start(host, "controller");
-      const [elected, wanted] = [await findEtcdLeader(controllers), present(controllers[0], "a member of etcd")];
+      const [elected, wanted] = [await findEtcdLeader(controllers), assertDefined(controllers[0], "a member of etcd")];
       if (elected !== wanted) await moveEtcdLeader(elected, wanted);
       start(first, "server");
       await waitForRole(first, "leader");

@@ -3,7 +3,7 @@
 
 import { randomBytes } from "node:crypto";
 import pg from "pg";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import { datasetForWorkload } from "../../../src/data/datasets/dataset.ts";
 import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
@@ -41,7 +41,7 @@ function listEmbeddings({ workload }: Layout): readonly (readonly number[])[] {
 }
 
 export async function createCatalogue(pool: pg.Pool, layout: Layout): Promise<void> {
-  const dimension = present(listEmbeddings(layout)[0], "an embedding").length;
+  const dimension = assertDefined(listEmbeddings(layout)[0], "an embedding").length;
   await pool.query("create extension vector");
   await pool.query(
     `create table items (key text primary key, version text, embedding vector(${dimension}), padding bytea)`,
@@ -64,7 +64,8 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
   const { members, workload } = layout;
   const poolOf = createPools(CLIENT_ROLE, toMillis(workload.clientTimeout));
   const embeddings = listEmbeddings(layout);
-  const pickEmbedding = (at: number): readonly number[] => present(embeddings[at % embeddings.length], "an embedding");
+  const pickEmbedding = (at: number): readonly number[] =>
+    assertDefined(embeddings[at % embeddings.length], "an embedding");
   let primary: Host | undefined;
   let writes = 0;
   const searchesPrimary = layout.readPolicy === "leader";
@@ -98,7 +99,7 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
     remove: (key) => change("delete from items where key = $1", [key]),
     // Like the preset's clients, it asks one server, and looks for another only after an error.
     async search(query) {
-      const nearest = present(
+      const nearest = assertDefined(
         members[(members.indexOf(findHomeHost(layout, slot)) + failovers) % members.length],
         "a server",
       );

@@ -1,6 +1,6 @@
 // Qdrant. Every node votes in Raft, which decides which replicas are active, but no node leads the data.
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { limitTime } from "../rig/waiting.ts";
@@ -32,7 +32,7 @@ async function hasJoined(host: Host): Promise<boolean> {
 export function createAdapter(layout: Layout): Adapter {
   const { members, settings, shards, workload } = layout;
   const nodes = listNodes(layout);
-  const founder = present(nodes[0], "a node");
+  const founder = assertDefined(nodes[0], "a node");
   /** A node that has been ready stays ready until its process ends. */
   const readyNodes = new Set<string>();
   let isFirstStart = true;

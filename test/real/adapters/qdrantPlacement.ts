@@ -1,6 +1,6 @@
 // Qdrant places replicas at random, so the rig moves them to the scenario's machines while they are still empty.
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
 import { MAX_START_SECONDS } from "./adapter.ts";
@@ -74,7 +74,7 @@ export function planMoves(placement: readonly NodePlacement[], shards: Layout["s
     const targets = placement.filter(({ host, ownShards }) => !ownShards.includes(shard) && names.includes(host.name));
     return targets.map(({ peerId }, at) => ({
       shard_id: shard,
-      from_peer_id: present(sources[at], "a misplaced replica").peerId,
+      from_peer_id: assertDefined(sources[at], "a misplaced replica").peerId,
       to_peer_id: peerId,
     }));
   });
@@ -86,7 +86,7 @@ export async function isPlaced(nodes: readonly Host[], shards: Layout["shards"])
 }
 
 export async function placeReplicas(nodes: readonly Host[], shards: Layout["shards"]): Promise<void> {
-  const url = `${collectionUrlOf(present(nodes[0], "a node"))}/cluster`;
+  const url = `${collectionUrlOf(assertDefined(nodes[0], "a node"))}/cluster`;
   // An empty shard has no records to stream, whereas the default method would copy its files.
   for (const move of planMoves(await awaitPlacement(nodes), shards))
     await requestJson(url, {

@@ -1,6 +1,6 @@
 // The rig's own reads and writes of Qdrant's items, which it calls points. A key is a point's integer id, as text.
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host } from "../rig/layout.ts";
 import type { Items, ShardKeys } from "./adapter.ts";
@@ -46,14 +46,14 @@ export async function searchAll(host: Host, timeoutMs: number): Promise<Items> {
 /** A point's shard depends only on its id and the number of shards, so a scratch collection shows where ids go. */
 export async function findKeys(nodes: readonly Host[], shardCount: number, count: number): Promise<ShardKeys> {
   if (shardCount === 1) return [listIds(0, count).map(String)];
-  const url = collectionUrlOf(present(nodes[0], "a node"), SCRATCH_COLLECTION);
+  const url = collectionUrlOf(assertDefined(nodes[0], "a node"), SCRATCH_COLLECTION);
   const timeoutMs = SETUP_TIMEOUT_MS;
   const small = { wal_config: { wal_capacity_mb: 1 }, optimizers_config: { default_segment_number: 1 } };
   await requestJson(url, { method: "PUT", body: { ...small, vectors: {}, shard_number: shardCount }, timeoutMs });
   const placement = await awaitPlacement(nodes, SCRATCH_COLLECTION);
   const readKeys = async (shard: number): Promise<readonly string[]> => {
     const holder = placement.find(({ ownShards }) => ownShards.includes(shard));
-    const shardUrl = `${collectionUrlOf(present(holder, "the shard's node").host, SCRATCH_COLLECTION)}/shards/${shard}`;
+    const shardUrl = `${collectionUrlOf(assertDefined(holder, "the shard's node").host, SCRATCH_COLLECTION)}/shards/${shard}`;
     const body = { limit: count, with_payload: false };
     const { result } = idsSchema.parse(await requestJson(`${shardUrl}/points/scroll`, { body, timeoutMs }));
     return result.points.map(({ id }) => `${id}`);

@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Redis } from "ioredis";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { majorityOf } from "../../../src/base/ids.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
@@ -55,7 +55,7 @@ function defineService({ ip }: Host, kind: Service["kind"], lines: readonly stri
 }
 
 export function createAdapter({ members, controllers, settings, workload }: Layout): Adapter {
-  const first = present(members[0], "the first master");
+  const first = assertDefined(members[0], "the first master");
   const { "down-after-milliseconds": downAfter, client, ...serverSettings } = settings;
   const serverLines = (host: Host): readonly string[] => [
     ...Object.entries(serverSettings).map(([name, value]) => `${name} ${value}`),
@@ -96,7 +96,9 @@ export function createAdapter({ members, controllers, settings, workload }: Layo
     // A Sentinel refuses until it has heard from a replica that has just restarted.
     handOver: () =>
       waitFor("Sentinel to start a failover", MAX_START_SECONDS, () =>
-        ask(present(controllers[0], "a Sentinel"), "controller", (redis) => redis.call("sentinel", "failover", MASTER)),
+        ask(assertDefined(controllers[0], "a Sentinel"), "controller", (redis) =>
+          redis.call("sentinel", "failover", MASTER),
+        ),
       ),
   };
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { planDrill } from "../../../src/drill/drillPlan.ts";
 import { planBatch } from "../command/planBatch.ts";
@@ -22,7 +22,7 @@ function stubFetch(respond: () => Response): void {
 
 function planLayout(settings: readonly string[]): Layout {
   const request = readRealOptions(["--preset", "weaviate", ...settings.flatMap((setting) => ["--set", setting])]);
-  const column = present(planDrill(buildDrillClusters(request), 1).columns[0], "a column");
+  const column = assertDefined(planDrill(buildDrillClusters(request), 1).columns[0], "a column");
   return planBatch(column, { ...request, failures: ["none"] }).control.plan.layout;
 }
 

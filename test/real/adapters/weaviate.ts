@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { waitFor } from "../rig/waiting.ts";
@@ -42,7 +42,7 @@ function waitInSetup<Value>(what: string, check: () => Promise<Value | false>): 
 export function createAdapter(layout: Layout): Adapter {
   const { members, controllers, shards, workload } = layout;
   const nodes = [...members, ...controllers.filter((host) => !includesHost(members, host))];
-  const founder = present(controllers[0] ?? members[0], "the Raft leader");
+  const founder = assertDefined(controllers[0] ?? members[0], "the Raft leader");
   const folders = new Map<string, string>();
   let voters: readonly Host[] = nodes;
 
@@ -61,7 +61,7 @@ export function createAdapter(layout: Layout): Adapter {
       class: COLLECTION,
       vectorizer: "none",
       properties: [{ name: "version", dataType: ["text"] }],
-      replicationConfig: { factor: present(shards[0], "a shard").length },
+      replicationConfig: { factor: assertDefined(shards[0], "a shard").length },
       shardingConfig: { desiredCount: shards.length },
     };
     await requestText(buildUrl(founder, "/schema"), { body, timeoutMs: SETUP_TIMEOUT_MS });
@@ -114,7 +114,7 @@ export function createAdapter(layout: Layout): Adapter {
     collection: {
       async findKeys(count) {
         if (shards.length === 1) return [Array.from({ length: count }, (_, at) => buildKey(at))];
-        const raftLog = join(present(folders.get(founder.name), "the founder's folder"), "raft/raft.db");
+        const raftLog = join(assertDefined(folders.get(founder.name), "the founder's folder"), "raft/raft.db");
         const names = (await readPlacement(founder)).map(({ shard }) => shard);
         return findShardKeys(parseRing(readFileSync(raftLog, "latin1")), names, count);
       },

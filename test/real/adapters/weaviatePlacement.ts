@@ -1,7 +1,7 @@
 // Puts Weaviate's shards where the layout has them. Their names are random, and the rig numbers them alphabetically.
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { errorMessage } from "../../../src/base/formatText.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import type { ShardKeys } from "./adapter.ts";
@@ -36,7 +36,7 @@ export function hasAllReplicas(placement: Placement, planned: Layout["shards"]):
 
 export function listMoves(placement: Placement, planned: Layout["shards"]): readonly Move[] {
   return placement.flatMap(({ shard, nodes }, at) => {
-    const wanted = present(planned[at], "the shard's machines");
+    const wanted = assertDefined(planned[at], "the shard's machines");
     const [from, to] = [nodes.filter((node) => !wanted.includes(node)), wanted.filter((node) => !nodes.includes(node))];
     return from.length + to.length > 0 ? [{ shard, from, to }] : [];
   });
@@ -54,7 +54,7 @@ export async function moveReplicas(host: Host, { shard, from, to }: Move): Promi
 /** Confirms that the server has stored each of these keys in the shard that the rig computed. */
 export async function checkShardKeys(hosts: readonly Host[], placement: Placement, keys: ShardKeys): Promise<void> {
   for (const [at, { shard, nodes }] of placement.entries()) {
-    const { ip } = present(
+    const { ip } = assertDefined(
       hosts.find(({ name }) => nodes.includes(name)),
       "a node with the shard",
     );

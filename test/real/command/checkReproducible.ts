@@ -51,13 +51,13 @@ export function namePresetsThat(ability: "canShard" | "canSearch"): string {
 }
 
 /** The database that runs the column's setup. Throws an {@link InputError} if there is none. */
-export function checkReproducible({ name, setup, tested }: DrillColumn): RealDatabase {
+export function checkReproducible({ name, setup, testedSetup }: DrillColumn): RealDatabase {
   const refuse = (problem: string): InputError => new InputError(`${name}: ${problem}`);
   const preset = findAppliedPreset(setup);
   const database = Object.values(REAL_DATABASES).find(({ presets }) => preset && presets.includes(preset.name));
   if (preset === undefined || database === undefined)
     throw refuse(`there is no real server for this setup. Start from --preset ${formatList(REAL_PRESETS, "or")}.`);
-  const config = configOfSetup(tested);
+  const config = configOfSetup(testedSetup);
   if (config.shards !== undefined && !database.canShard)
     throw refuse(
       `the rig cannot shard this database. Remove the shards, or use --preset ${namePresetsThat("canShard")}.`,

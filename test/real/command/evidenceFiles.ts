@@ -125,8 +125,8 @@ export function explainMismatch({ setup, overrides, cells }: Prediction, batch: 
   return isThin ? `a prediction needs ${MIN_PREDICTED_RUNS} runs of each failure. Raise --runs.` : undefined;
 }
 
-function readTestedConfig({ tested }: DrillColumn): RunConfig {
-  return configOfSetup(withRestartTime(tested, restartTimeOf(configOfSetup(tested).cluster)));
+function readTestedConfig({ testedSetup }: DrillColumn): RunConfig {
+  return configOfSetup(withRestartTime(testedSetup, restartTimeOf(configOfSetup(testedSetup).cluster)));
 }
 
 /** True if a recording has one of the batch's failures with the same cluster, however its setup is spelled. */

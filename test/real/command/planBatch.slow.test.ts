@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { planDrill } from "../../../src/drill/drillPlan.ts";
@@ -13,12 +13,12 @@ import { readRealOptions } from "./realOptions.ts";
 /** Planning simulates each failure, so outside the long suite the drill has only the failures in `needed`. */
 function plan(line: string, needed?: readonly string[]) {
   const request = readRealOptions(line.split(" "));
-  const column = present(planDrill(buildDrillClusters(request)).columns[0], "a column");
+  const column = assertDefined(planDrill(buildDrillClusters(request)).columns[0], "a column");
   const cells = column.cells.filter(({ id }) => isLongSuite || (needed?.includes(id) ?? true));
   return planBatch({ ...column, cells }, request);
 }
 
-const planOne = (line: string) => present(plan(line).runs[0], "a run").plan;
+const planOne = (line: string) => assertDefined(plan(line).runs[0], "a run").plan;
 const names = (hosts: readonly { name: string }[]) => hosts.map(({ name }) => name);
 
 describe("the real runs of a drill", () => {

@@ -1,7 +1,7 @@
 // Lists the real runs for one column of the drill. Run N repeats the simulated trial with seed N.
 
-import { present } from "../../../src/base/assert.ts";
-import { later, micros, toSeconds, ZERO } from "../../../src/base/units.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
+import { maxTime, micros, toSeconds, ZERO } from "../../../src/base/units.ts";
 import { InputError } from "../../../src/cli/exit.ts";
 import type { SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
@@ -52,9 +52,9 @@ export interface Batch {
 }
 
 /** The restart time includes a server's own start, so the rig waits only for the rest before it launches one. */
-function withoutOwnStart({ name, setup, tested }: DrillColumn): DrillColumn {
+function withoutOwnStart({ name, setup, testedSetup }: DrillColumn): DrillColumn {
   const ownStart = findAppliedPreset(setup)?.measuredRestartTime ?? ZERO;
-  const pause = later(LIMITS.restartTime.min, micros(restartTimeOf(configOfSetup(tested).cluster) - ownStart));
+  const pause = maxTime(LIMITS.restartTime.min, micros(restartTimeOf(configOfSetup(testedSetup).cluster) - ownStart));
   return planColumn({ name, setup: withRestartTime(setup, pause) });
 }
 
@@ -96,10 +96,14 @@ function planTask(task: FailureTask, database: RealDatabase, extraSettings: Sett
   };
 }
 
-function explainImpossible({ id }: DrillCell, { tested }: DrillColumn, database: RealDatabase): string | undefined {
+function explainImpossible(
+  { id }: DrillCell,
+  { testedSetup }: DrillColumn,
+  database: RealDatabase,
+): string | undefined {
   if (id === "zone-outage") return "the rig has no zones";
   if (database.impossibleFailures?.[id] !== undefined) return database.impossibleFailures[id];
-  const isShared = database.isControllerBuiltIn && listMemberMachines(configOfSetup(tested)).length > 0;
+  const isShared = database.isControllerBuiltIn && listMemberMachines(configOfSetup(testedSetup)).length > 0;
   return id === "controller-down" && isShared ? "the controller is part of the data servers’ processes" : undefined;
 }
 
@@ -159,7 +163,7 @@ export function planBatch(column: DrillColumn, request: BatchRequest): Batch {
     column: applyOverrides(column, overrides),
     database,
     ...(Object.keys(overrides).length > 0 && { overrides }),
-    control: present(planCell({ id: "none", status: "pending" }, 1)[0], "the run without a fault"),
+    control: assertDefined(planCell({ id: "none", status: "pending" }, 1)[0], "the run without a fault"),
     runs: cells.flatMap((cell) => Array.from({ length: runs }, (_, at) => planCell(cell, at + 1)).flat()),
     omitted,
   };

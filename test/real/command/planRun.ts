@@ -1,5 +1,5 @@
 // Translates a simulated trial into a real run: the same machines in the same roles, and the faults of its scenario.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { isReplica, replicaIds } from "../../../src/base/ids.ts";
 import { listRows, readSettings, type SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import { parseDuration } from "../../../src/data/formats/duration.ts";
@@ -29,8 +29,8 @@ const LAYOUT_SETTINGS: Readonly<Partial<Record<DatabaseId, string>>> = {
 };
 
 function readFullSettings(scenario: ScenarioFile, config: RunConfig, { id }: RealDatabase): SettingValues {
-  const { groups } = present(findAppliedPreset(scenario), "the scenario's preset").database.settings;
-  const values = readSettings(groups, config, expandSettings(scenario).entered);
+  const { groups } = assertDefined(findAppliedPreset(scenario), "the scenario's preset").database.settings;
+  const values = readSettings(groups, config, expandSettings(scenario).effectiveValues);
   return Object.fromEntries(
     listRows(...groups).flatMap(({ name, prefix = "" }) => {
       const value = values[name];
@@ -73,18 +73,18 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
 }
 
 function planStep(action: ActionFile, config: RunConfig): FaultStep {
-  const at = parseDuration(present(action.at, "the time of an action"));
+  const at = parseDuration(assertDefined(action.at, "the time of an action"));
   switch (action.do) {
     case "crash":
     case "restart":
     case "wipe":
     case "pause":
     case "resume": {
-      const host = present(action.replica ?? action.machine, "the machine of an action");
+      const host = assertDefined(action.replica ?? action.machine, "the machine of an action");
       return { at, host, do: action.do !== "crash" ? action.do : action.silent ? "powerOff" : "kill" };
     }
     case "partition":
-      return { at, do: "isolate", host: present(action.groups[0]?.[0], "the isolated machine") };
+      return { at, do: "isolate", host: assertDefined(action.groups[0]?.[0], "the isolated machine") };
     case "heal":
     case "crashController":
     case "restartController":
@@ -101,7 +101,8 @@ export function planRun(trial: FailureTrial, database: RealDatabase, extraSettin
   const config = configOfSetup(scenario, scenario.seed);
   const steps = (scenario.actions ?? []).map((action) => planStep(action, config));
   // Without a fault, the clients write for as long as they do in the scenario.
-  const settlingTime = steps.length > 0 ? chooseSettlingTime(config) : parseDuration(present(scenario.until, "an end"));
+  const settlingTime =
+    steps.length > 0 ? chooseSettlingTime(config) : parseDuration(assertDefined(scenario.until, "an end"));
   const layout = planLayout(scenario, config, database);
   return {
     layout: { ...layout, settings: { ...layout.settings, ...extraSettings } },

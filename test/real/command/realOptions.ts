@@ -22,33 +22,33 @@ const MIN_FAULT_SECONDS = 5;
 export const MAX_FAULT_SECONDS = 300;
 
 export const REAL_OPTIONS = {
-  failure: { value: "A,B", about: "run only these failures, such as leader-crash", repeats: true },
-  runs: { value: "N", about: `number of real runs of each failure, from 1 to ${MAX_RUNS}`, default: 1 },
-  jobs: { value: "N", about: "the most runs at once; the default depends on the database" },
+  failure: { value: "A,B", description: "run only these failures, such as leader-crash", isRepeatable: true },
+  runs: { value: "N", description: `number of real runs of each failure, from 1 to ${MAX_RUNS}`, default: 1 },
+  jobs: { value: "N", description: "the most runs at once; the default depends on the database" },
   "fault-length": {
     value: "TIME",
-    about: "repair each fault after TIME; the default depends on the cluster's timeouts",
+    description: "repair each fault after TIME; the default depends on the cluster's timeouts",
   },
   "update-rate-limit": {
     value: "N|default",
-    about: "the update_rate_limit of Qdrant, whose own default depends on the number of cores",
+    description: "the update_rate_limit of Qdrant, whose own default depends on the number of cores",
     default: USUAL_UPDATE_RATE_LIMIT,
   },
-  fresh: { about: "run everything again, instead of keeping the finished runs of an earlier call" },
-  predict: { value: "NAME", about: "start no server, and save the simulated results in test/real/predictions" },
-  record: { value: "NAME", about: "save the real results in test/real/recordings" },
+  fresh: { description: "run everything again, instead of keeping the finished runs of an earlier call" },
+  predict: { value: "NAME", description: "start no server, and save the simulated results in test/real/predictions" },
+  record: { value: "NAME", description: "save the real results in test/real/recordings" },
 } satisfies CliOptions;
 
 const SHARED_OPTIONS = {
-  preset: { ...DRILL_OPTIONS.preset, about: "the databases to test, such as etcd,patroni" },
+  preset: { ...DRILL_OPTIONS.preset, description: "the databases to test, such as etcd,patroni" },
   set: DRILL_OPTIONS.set,
-  seeds: { ...DRILL_OPTIONS.seeds, about: "number of simulated runs of each failure" },
-  json: { about: "print one JSON object" },
-  markdown: { about: "print Markdown" },
-  "max-lost": { value: "N", about: "exit with code 3 if a real run loses more than N acknowledged writes" },
+  seeds: { ...DRILL_OPTIONS.seeds, description: "number of simulated runs of each failure" },
+  json: { description: "print one JSON object" },
+  markdown: { description: "print Markdown" },
+  "max-lost": { value: "N", description: "exit with code 3 if a real run loses more than N acknowledged writes" },
   "max-outage": {
     value: "TIME",
-    about: "exit with code 3 if a real outage is longer than TIME, or lasts until the repair",
+    description: "exit with code 3 if a real outage is longer than TIME, or lasts until the repair",
   },
   "max-search-outage": DRILL_OPTIONS["max-search-outage"],
   "max-wrong-answers": DRILL_OPTIONS["max-wrong-answers"],
@@ -60,7 +60,7 @@ const CALL = formatInvocation("drill:real");
 
 export const REAL_HELP = formatHelpPage({
   usage: `${CALL} [SCENARIO] [options]`,
-  about:
+  description:
     "Start real servers in Linux namespaces of their own, run the drill's failures against them, and print the simulated and the real results side by side. Finished runs are kept, so the same command resumes an interrupted batch.",
   groups: [
     { heading: "Options of drill", options: SHARED_OPTIONS },
@@ -70,7 +70,7 @@ export const REAL_HELP = formatHelpPage({
     `${CALL} --preset etcd --failure leader-crash`,
     `${CALL} --preset patroni --set ttl=40 --set cluster.replicas=3`,
   ].join("\n"),
-  more: [
+  footer: [
     ...layOutLabelled([
       ["Presets", [REAL_PRESETS.join(", ")]],
       ["Failures", [FAILURE_IDS.filter((id) => id !== "zone-outage").join(", ")]],

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { planDrill } from "../../../src/drill/drillPlan.ts";
 import type { RunPlan, RunResult } from "../rig/layout.ts";
@@ -14,7 +14,7 @@ import { createProgress, estimateSecondsLeft } from "./progress.ts";
 import { runBatch } from "./runBatch.ts";
 import { RunStore } from "./runStore.ts";
 
-const column = present(
+const column = assertDefined(
   planDrill([{ name: "etcd", setup: { cluster: { preset: "etcd", settings: { "election-timeout": 1_100 } } } }])
     .columns[0],
   "a column",

@@ -1,6 +1,6 @@
 // Carries out a batch's runs, as many at once as the machine allows, and discards any result of an overloaded machine.
 import { errorMessage, formatList } from "../../../src/base/formatText.ts";
-import { later, type Micros, seconds, toSeconds } from "../../../src/base/units.ts";
+import { type Micros, maxTime, seconds, toSeconds } from "../../../src/base/units.ts";
 import type { Launch } from "../rig/launchTrial.ts";
 import type { RunPlan, RunResult } from "../rig/layout.ts";
 import type { Batch, PlannedRun } from "./planBatch.ts";
@@ -44,7 +44,7 @@ async function runRound(
   const refused: PlannedRun[] = [];
   const logFolders = new Map<PlannedRun, string>();
   const untilAllRun = seconds(Math.min(jobs - 1, runs.length) * database.startSeconds);
-  const controlPlan = { ...control.plan, settlingTime: later(control.plan.settlingTime, untilAllRun) };
+  const controlPlan = { ...control.plan, settlingTime: maxTime(control.plan.settlingTime, untilAllRun) };
 
   const runPlan = async (run: PlannedRun, plan: RunPlan): Promise<FinishedRun> => {
     const onStarted = await awaitTurn();

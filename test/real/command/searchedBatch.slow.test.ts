@@ -1,6 +1,6 @@
 // Follows made-up searches from the command line to the published score.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
@@ -23,7 +23,7 @@ import { readRealOptions } from "./realOptions.ts";
 import type { FinishedRun } from "./runStore.ts";
 
 const read = (line: string) => readRealOptions(line.split(" "));
-const toColumn = (line: string) => planColumn(present(buildDrillClusters(read(line))[0], "a cluster"));
+const toColumn = (line: string) => planColumn(assertDefined(buildDrillClusters(read(line))[0], "a cluster"));
 const plan = (line: string) => planBatch(toColumn(line), read(line));
 const throughJson = (value: object): unknown => JSON.parse(JSON.stringify(value));
 
@@ -142,7 +142,7 @@ describe("a batch with searches", () => {
     );
     expect(pages["docs/databases/qdrant.md"]?.score).toContain("`qdrant` with a fault of 70 s");
     expect(renderOutagePlot(evidence)).not.toContain("NaN");
-    const realScore = present(scorePreset(evidence, preset), "a score");
+    const realScore = assertDefined(scorePreset(evidence, preset), "a score");
     expect(presetLabel({ ...preset, realScore })).toContain("Searches matched in 0 of 2, and in 0 of 2 new ones");
   });
 

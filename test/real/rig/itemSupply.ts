@@ -1,5 +1,5 @@
 // Chooses the item of each write. No item is written twice, so the final items show which writes were lost.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { Collection, ShardKeys } from "../adapters/adapter.ts";
 import type { Layout } from "./layout.ts";
 
@@ -39,12 +39,12 @@ export async function supplyItems(
     unused: own.slice(initialCount),
     writes: 0,
   }));
-  const takeKey = (shard: number): string => present(stocks[shard]?.unused.shift(), "an unused key");
+  const takeKey = (shard: number): string => assertDefined(stocks[shard]?.unused.shift(), "an unused key");
   return {
     initialKeys: initial.flat(),
     takeKey,
     takeWrite(shard) {
-      const stock = present(stocks[shard], "the shard's keys");
+      const stock = assertDefined(stocks[shard], "the shard's keys");
       stock.writes += 1;
       const key = stock.writes % (WRITE_CYCLE / 2) === 0 ? stock.initial.shift() : undefined;
       return key === undefined ? { key: takeKey(shard) } : { key, deletes: stock.writes % WRITE_CYCLE === 0 };

@@ -66,7 +66,7 @@ function listItems({ initialKeys, requests, unsearchable, final }: ObservedSearc
     const { key, deletes = false, startedAt, acknowledgedAt = null } = request;
     const version = deletes ? undefined : WRITTEN_VERSION;
     const write = {
-      deletes,
+      isDelete: deletes,
       sentAt: startedAt,
       acknowledgedAt,
       version,

@@ -1,5 +1,5 @@
 // Starts a real cluster in the state in which the scenario begins, and applies the scenario's faults to it.
-import { assertNever, present } from "../../../src/base/assert.ts";
+import { assertDefined, assertNever } from "../../../src/base/assert.ts";
 import { formatList } from "../../../src/base/formatText.ts";
 import { type Micros, toMillis } from "../../../src/base/units.ts";
 import type { Adapter, Items, Role } from "../adapters/adapter.ts";
@@ -73,7 +73,7 @@ export class RealCluster {
   }
 
   #machine(name: string): Machine {
-    return present(this.#machines.get(name), `the machine ${name}`);
+    return assertDefined(this.#machines.get(name), `the machine ${name}`);
   }
 
   /** The roles of the data machines whose server runs. */
@@ -102,7 +102,7 @@ export class RealCluster {
       (host, kind) => this.#machine(host.name).start(kind),
       (host) => this.#machine(host.name).shutDown(),
     );
-    const [leader, wanted] = [await this.#settle(), present(this.#layout.members[0], "the first leader")];
+    const [leader, wanted] = [await this.#settle(), assertDefined(this.#layout.members[0], "the first leader")];
     if (leader === null || leader === wanted) return;
     await this.#adapter.handOver?.(leader, wanted);
     await waitFor(`${wanted.name} to lead`, MAX_SETTLING_SECONDS, async () => (await this.#settle()) === wanted);

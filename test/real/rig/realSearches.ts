@@ -1,5 +1,5 @@
 // Applies the drill's judge to the searches of a real run.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { type Micros, ZERO } from "../../../src/base/units.ts";
 import { judgeSearches } from "../../../src/drill/searches/judgeSearches.ts";
 import { areSearchesFailing } from "../../../src/drill/searches/searchOutage.ts";
@@ -76,7 +76,7 @@ function countDifferingItems({ probes }: SearchRecords): number {
 export function judgeRealSearches(observed: ObservedSearches, plan: RunPlan, repairAt: Micros): RealSearches {
   const faultAt = plan.steps[0]?.at ?? ZERO;
   const probes = dropLuckyEnding(observed, plan).filter(({ sentAt }) => sentAt >= faultAt);
-  const last = present(probes.at(-1), "a probe after the fault");
+  const last = assertDefined(probes.at(-1), "a probe after the fault");
   const records = buildSearchRecords({ ...observed, probes }, plan);
   const { spans, example: _, agreementSeconds, ...verdict } = judgeSearches(records, buildConditions(plan, repairAt));
   const haveAllReturned = countAnswers(last) >= countUsualAnswers(observed);

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { after, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
 import { haveWritesStopped, judgeRequests } from "../../../src/drill/judgeRequests.ts";
 import { listClientsWithOutage, listWriteStalls } from "../../../src/model/observers/writes/writeStalls.ts";
 import { loadAdapter } from "../adapters/realDatabases.ts";
@@ -45,7 +45,7 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   const now = (): Micros => millis(performance.now() - origin);
   const sleepUntil = (at: number): Promise<void> => sleep(Math.max(0, at - toMillis(now())));
   const waitWhile = async (isBusy: () => boolean, limit: Micros): Promise<void> => {
-    for (const end = after(now(), limit); now() < end && isBusy(); ) await sleep(POLL_INTERVAL_MS);
+    for (const end = addTime(now(), limit); now() < end && isBusy(); ) await sleep(POLL_INTERVAL_MS);
   };
   const meter = new RequestMeter(layout.workload, layout.shards.length);
   const isStopped = (): boolean => haveWritesStopped(meter.soFar(now()), plan);

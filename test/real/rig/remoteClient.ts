@@ -1,5 +1,5 @@
 // The process of a client that runs on a data machine. `clients.ts` is the other end.
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { errorMessage } from "../../../src/base/formatText.ts";
 import type { Adapter, Client, Items } from "../adapters/adapter.ts";
 import { loadAdapter } from "../adapters/realDatabases.ts";
@@ -9,12 +9,12 @@ let adapter: Adapter | undefined;
 let client: Client | undefined;
 
 async function carryOut(call: RemoteCall): Promise<Items | null> {
-  if (call.do === "searchAll") return present(adapter?.collection, "a collection").searchAll(call.host);
+  if (call.do === "searchAll") return assertDefined(adapter?.collection, "a collection").searchAll(call.host);
   if (call.do === "connect") {
     adapter = await loadAdapter(call.layout);
     client = await adapter.connect(call.slot);
-  } else if (call.do === "search") await present(client?.search, "a client that can search")(call.query);
-  else await present(client?.[call.do], `a client that can ${call.do}`)(call.key, call.shard);
+  } else if (call.do === "search") await assertDefined(client?.search, "a client that can search")(call.query);
+  else await assertDefined(client?.[call.do], `a client that can ${call.do}`)(call.key, call.shard);
   return null;
 }
 

@@ -1,8 +1,8 @@
 // Enters real requests into the simulator's own account of requests, so that the drill's code can judge them.
 
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import type { ClientId } from "../../../src/base/ids.ts";
-import { between, type Micros } from "../../../src/base/units.ts";
+import { type Micros, timeBetween } from "../../../src/base/units.ts";
 import {
   createRequestAccount,
   type RequestAccount,
@@ -55,12 +55,12 @@ export class RequestMeter {
   }
 
   #record({ client, kind, shard, startedAt }: MeteredRequest, step: RequestStep, at: Micros): void {
-    const account = present(this.#accounts[shard], "the shard's account");
+    const account = assertDefined(this.#accounts[shard], "the shard's account");
     recordRequestEvent(account, { at, step, client, kind, startedAt }, this.#workload);
   }
 
   #isLate({ startedAt }: MeteredRequest, at: Micros): boolean {
-    return between(startedAt, at) > this.#workload.clientTimeout;
+    return timeBetween(startedAt, at) > this.#workload.clientTimeout;
   }
 
   start(request: MeteredRequest): void {

@@ -1,6 +1,6 @@
 // Searches every server for the whole collection once a second, until the outcome of the fault is known.
 import { errorMessage } from "../../../src/base/formatText.ts";
-import { after, later, type Micros, seconds, toMillis } from "../../../src/base/units.ts";
+import { addTime, type Micros, maxTime, seconds, toMillis } from "../../../src/base/units.ts";
 import type { Adapter, Collection } from "../adapters/adapter.ts";
 import type { ItemSupply } from "./itemSupply.ts";
 import type { Host, RunPlan } from "./layout.ts";
@@ -98,8 +98,8 @@ export class SearchWatch {
   /** Call this when the writes have stopped. */
   async awaitOutcome(repairAt: Micros): Promise<void> {
     const { plan, now } = this.#run;
-    const allDueAt = after(now(), plan.grace);
-    const end = later(after(repairAt, MAX_WATCH), after(allDueAt, REAL_PROBE_INTERVAL));
+    const allDueAt = addTime(now(), plan.grace);
+    const end = maxTime(addTime(repairAt, MAX_WATCH), addTime(allDueAt, REAL_PROBE_INTERVAL));
     const mayBeIndexing = (): boolean => this.observed.unsearchable.length > 0 && now() < repairAt + INDEXING_TIME;
     while (now() < end && (mayBeIndexing() || !haveSearchesSettled(this.observed, plan, allDueAt)))
       await Promise.all([this.checkIndexes(), sleep(Math.min(CHECK_INTERVAL_MS, toMillis(end) - toMillis(now())))]);

@@ -1,6 +1,6 @@
 // The drill's workload in real time: the clients take turns at an even rate, and none waits for its previous request.
 
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { errorMessage } from "../../../src/base/formatText.ts";
 import { clientId } from "../../../src/base/ids.ts";
 import { type Micros, toMillis } from "../../../src/base/units.ts";
@@ -32,11 +32,11 @@ function send({ layout, clients, items, meter, now }: Workload, kind: MeteredReq
     ...(kind === "writes" ? items.takeWrite(shard) : { key: `search-${count}` }),
     startedAt: now(),
   };
-  const { write, remove, search } = present(clients[slot], "a client");
-  const change = request.deletes ? present(remove, "a client that can delete") : write;
+  const { write, remove, search } = assertDefined(clients[slot], "a client");
+  const change = request.deletes ? assertDefined(remove, "a client that can delete") : write;
   meter.start(request);
   setTimeout(() => meter.fail(request, now(), "timeout"), toMillis(layout.workload.clientTimeout));
-  (kind === "writes" ? change(request.key, shard) : present(search, "a client that can search")(count)).then(
+  (kind === "writes" ? change(request.key, shard) : assertDefined(search, "a client that can search")(count)).then(
     () => meter.succeed(request, now()),
     (error: unknown) => meter.fail(request, now(), errorMessage(error)),
   );

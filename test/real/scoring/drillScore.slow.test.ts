@@ -3,7 +3,7 @@
 import { readdirSync } from "node:fs";
 import { median } from "d3";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
@@ -126,13 +126,13 @@ describe("the measured restart times", () => {
       );
     const measured = median(starts);
     expect(measuredRestartTime && toSeconds(measuredRestartTime)).toBe(
-      realScore && roundUp(present(measured, "a start")),
+      realScore && roundUp(assertDefined(measured, "a start")),
     );
   });
 
   it.each(["rolling-restart", "leader-restart"])("let OpenSearch's %s agree without the recorded downtime", (id) => {
     const recording = readRecording("opensearch-all-active");
-    const { runs, ...key } = present(
+    const { runs, ...key } = assertDefined(
       recording.cells.find(({ failure }) => failure === id),
       id,
     );
@@ -143,7 +143,7 @@ describe("the measured restart times", () => {
 describe("the predictions", () => {
   it.each(readdirSync(PREDICTIONS_FOLDER))("%s was tested with its own setup, three times in each cell", (file) => {
     const name = file.replace(/\.json$/, "");
-    const [prediction, recording] = [present(readPrediction(name), name), readRecording(name)];
+    const [prediction, recording] = [assertDefined(readPrediction(name), name), readRecording(name)];
     expect(recording.setup).toEqual(prediction.setup);
     expect(recording.overrides).toEqual(prediction.overrides);
     for (const { cell } of scorePrediction(prediction, recording)) expect(cell.runs.length).toBeGreaterThanOrEqual(3);
@@ -152,7 +152,7 @@ describe("the predictions", () => {
   it("cannot be scored without a cell that they predicted", () => {
     const name = "etcd-other-timeouts";
     const cells = readRecording(name).cells.slice(1);
-    expect(() => scorePrediction(present(readPrediction(name), name), { cells })).toThrow("leader-crash");
+    expect(() => scorePrediction(assertDefined(readPrediction(name), name), { cells })).toThrow("leader-crash");
   });
 });
 

@@ -1,6 +1,6 @@
 // All recorded cells with their scores, sorted by how much they prove.
 
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { groupBy } from "../../../src/base/groupBy.ts";
 import type { Score, SideScores } from "../../../src/data/databases/databaseEntry.ts";
 import type { Preset } from "../../../src/data/databases/presets.ts";
@@ -54,7 +54,7 @@ export function collectEvidenceOf(recording: Recording, scores = scoreRecording(
   const prediction = readPrediction(recording.name);
   const predicted = prediction === undefined ? [] : scorePrediction(prediction, recording);
   const otherwise = !recording.scored ? "unscored" : recording.busyMachine ? "busy" : "calibration";
-  const preset = present(presetOfSetup(recording.setup), "the recording's preset");
+  const preset = assertDefined(presetOfSetup(recording.setup), "the recording's preset");
   return scores.map((today) => {
     const id = identify(`${recording.name}: ${nameCell(today.cell)}`, today.side);
     const asPredicted = predicted.find(({ cell, side }) => cell === today.cell && side === today.side);

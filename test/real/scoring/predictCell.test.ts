@@ -1,12 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { planDrill } from "../../../src/drill/drillPlan.ts";
 import { CLEAN_SEARCHES } from "../../support/realSearchResults.ts";
 import { listTasks, matchesController } from "./predictCell.ts";
 import type { RecordedCell, RecordedRun } from "./recording.ts";
 
-const column = present(planDrill([{ name: "etcd", setup: { cluster: { preset: "etcd" } } }]).columns[0], "a column");
+const column = assertDefined(
+  planDrill([{ name: "etcd", setup: { cluster: { preset: "etcd" } } }]).columns[0],
+  "a column",
+);
 const RUN: RecordedRun = { recovery: "alone", outageSeconds: 2, lostInTime: 0, faultSeconds: 77 };
 const CELL: RecordedCell = { failure: "leader-crash", ledController: "either", runs: [RUN] };
 

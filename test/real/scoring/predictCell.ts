@@ -1,6 +1,6 @@
 // Runs the drill's trials that stand for a recorded cell.
 
-import { assert, present } from "../../../src/base/assert.ts";
+import { assert, assertDefined } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { listCellTasks } from "../../../src/drill/drillPlan.ts";
 import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/drill/drillTypes.ts";
@@ -18,7 +18,7 @@ export function listTasks(
   run: RunTimes | undefined,
   seed: number,
 ): readonly FailureTask[] {
-  const cell = present(
+  const cell = assertDefined(
     column.cells.find(({ id }) => id === failure),
     `the drill's cell for ${failure}`,
   );

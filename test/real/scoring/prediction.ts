@@ -1,7 +1,7 @@
 // Predictions that were committed before the real runs. Each has the name of the recording that tests it.
 import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { cellKeySchema, nameCell, overridesSchema, type Recording, recoverySchema, setupSchema } from "./recording.ts";
 import { type CellScore, scoreCell } from "./scoreRecording.ts";
 
@@ -60,7 +60,7 @@ export function readPrediction(name: string): Prediction | undefined {
 export function scorePrediction(prediction: Prediction, { cells }: Pick<Recording, "cells">): readonly CellScore[] {
   return prediction.cells.flatMap(({ predicted, searches, ...key }) => {
     const recorded = cells.find((cell) => nameCell(cell) === nameCell(key));
-    return scoreCell(present(recorded, `a recording of the predicted cell "${nameCell(key)}"`), {
+    return scoreCell(assertDefined(recorded, `a recording of the predicted cell "${nameCell(key)}"`), {
       writes: predicted,
       searches,
     });

@@ -1,11 +1,11 @@
 // Gives a simulated trial the times that a real run had. A simulated server serves as soon as it is restarted, whereas
 // a real one is down until it has started.
 import {
-  after,
-  earlier,
-  later,
+  addTime,
   type Micros,
+  maxTime,
   millis,
+  minTime,
   NEVER,
   seconds,
   toSeconds,
@@ -50,16 +50,17 @@ export function withRecordedTimes(task: FailureTask, recorded: RunTimes): Failur
   const { setup, failure, downtime } = task;
   const { victim, ending } = FAILURES[failure];
   const start = findLongest(run, "startSeconds") ?? findAppliedPreset(setup)?.measuredRestartTime ?? ZERO;
-  const down = findLongest(run, "downSeconds") ?? after(earlier(downtime ?? UNMEASURED_PAUSE, UNMEASURED_PAUSE), start);
+  const down =
+    findLongest(run, "downSeconds") ?? addTime(minTime(downtime ?? UNMEASURED_PAUSE, UNMEASURED_PAUSE), start);
   if (downtime !== undefined) return { ...task, downtime: down };
   if (victim === "each") return { ...task, setup: withRestartTime(setup, down) };
   // Both servers are down only until the first has started, however long the second takes.
   const firstStart = findLongest({ ...run, restarts: run.restarts?.slice(0, 1) }, "startSeconds") ?? start;
-  const bothDown = later(chooseBothDownTime(configOfSetup(setup)), after(MIN_BOTH_DOWN_TIME, firstStart));
+  const bothDown = maxTime(chooseBothDownTime(configOfSetup(setup)), addTime(MIN_BOTH_DOWN_TIME, firstStart));
   const timed = victim === "both" ? { ...task, setup: withRestartTime(setup, bothDown) } : task;
   // If writes recovered alone, the fault's length decides only what happens to searches.
   const hasSearches = run.searches !== undefined;
   if ((run.recovery === "alone" && !hasSearches) || run.faultSeconds === undefined) return timed;
   const endsWithStart = ending === "restart" || (hasSearches && victim === "both");
-  return { ...timed, faultLength: after(seconds(run.faultSeconds), endsWithStart ? start : ZERO) };
+  return { ...timed, faultLength: addTime(seconds(run.faultSeconds), endsWithStart ? start : ZERO) };
 }

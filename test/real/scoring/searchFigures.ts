@@ -1,6 +1,6 @@
 // Reduces the searches of real runs and simulated trials to the same few figures, for the scoring rule.
-import { present } from "../../../src/base/assert.ts";
-import { between, toSeconds } from "../../../src/base/units.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
+import { timeBetween, toSeconds } from "../../../src/base/units.ts";
 import type { TrialSearches } from "../../../src/drill/drillTypes.ts";
 import type { SearchVerdict } from "../../../src/drill/searches/searchTypes.ts";
 import type { RealSearches, Restart } from "../rig/layout.ts";
@@ -46,7 +46,7 @@ function readSimulatedHarms(searches: SimulatedSearches): RunHarms {
   const wrongEnds = spans.flatMap(({ state, to }) =>
     state === "wrong" ? toSeconds(to ?? endsAt) - toSeconds(repairAt) : [],
   );
-  const beyondFault = Math.max(0, outageSeconds - toSeconds(between(faultAt, repairAt)));
+  const beyondFault = Math.max(0, outageSeconds - toSeconds(timeBetween(faultAt, repairAt)));
   return {
     outage: { recovery, seconds: outageSeconds, untilSeconds: beyondFault },
     wrong: { ...toHarm(wrongSeconds), untilSeconds: Math.max(0, ...wrongEnds) },
@@ -85,7 +85,7 @@ function summarize(verdicts: readonly SharedVerdict[], summarizeHarm: (kind: Har
 }
 
 export function summarizeRealSearches(runs: readonly SearchedRun[]): RealSearchFigures {
-  const read = ({ searches }: SearchedRun): RealSearches => present(searches, "the searches of every run");
+  const read = ({ searches }: SearchedRun): RealSearches => assertDefined(searches, "the searches of every run");
   const verdicts = runs.map(read);
   const harms = runs.map((run) => readRealHarms(read(run), run.restarts?.at(-1)?.startSeconds ?? 0));
   return {

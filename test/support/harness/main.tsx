@@ -4,7 +4,7 @@
  * show=all reveals every control.
  */
 import { createRoot } from "react-dom/client";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { openComparison } from "../../../src/host/compareClient.ts";
 import { openTrialPool } from "../../../src/host/drillClient.ts";
 import { embeddingService, readFileInWorker } from "../../../src/host/fileReaderClient.ts";
@@ -25,10 +25,10 @@ import * as pictures from "../frameGallery.ts";
 const query = new URLSearchParams(location.search);
 const named = new Map(Object.entries(pictures.FRAME_FIXTURES));
 const picture = named.get(query.get("frame") ?? "") ?? pictures.FRAME_FIXTURES.healthyTrio;
-const playing = query.has("play");
+const isPlaying = query.has("play");
 const rate = Number(query.get("rate") ?? picture.playbackRate);
 const session = new FakeSession({
-  frame: { ...picture, playing, playbackRate: rate, reachedRate: rate },
+  frame: { ...picture, isPlaying, playbackRate: rate, actualRate: rate },
   now: () => performance.now(),
 });
 const services = {
@@ -48,4 +48,4 @@ const services = {
 services.store.patchState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
 if (query.get("show") === "all") services.store.patchState({ showsProtocolMarks: true, isTimelineOpen: true });
 startFrameLoop(services);
-createRoot(present(document.getElementById("root"), "the root element")).render(<App services={services} />);
+createRoot(assertDefined(document.getElementById("root"), "the root element")).render(<App services={services} />);

@@ -15,15 +15,15 @@ it("opens the default run, and undo restores the previous run and speed", async 
   const speed = (rate: number) => vi.waitFor(() => expect(page.store.getState().playbackRate).toBe(rate));
   await speed(3);
   await page.session.pause();
-  await vi.waitFor(() => expect(page.store.getState().playing).toBe(false));
+  await vi.waitFor(() => expect(page.store.getState().isPlaying).toBe(false));
   await startDefaultRun(page);
   await speed(SLOW_RATE);
   const open = await page.session.inputs();
   expect(open.inputs).toEqual(defaultInputs());
   expect(open.at).toBeGreaterThanOrEqual(FIRST_RUN_START_TIME);
-  await vi.waitFor(() => expect(page.store.getState().playing).toBe(true));
+  await vi.waitFor(() => expect(page.store.getState().isPlaying).toBe(true));
   await undoRun(page);
   expect((await page.session.inputs()).inputs.config).toEqual(five);
   await speed(3);
-  await vi.waitFor(() => expect(page.store.getState().playing).toBe(false));
+  await vi.waitFor(() => expect(page.store.getState().isPlaying).toBe(false));
 });

@@ -19,7 +19,7 @@ async function aLesson() {
   await startLesson(page, builtInToLoadedScenario(found.value));
   await page.session.pause();
   await page.session.seek(seconds(6.5));
-  await vi.waitFor(() => expect(page.store.getState().travelled.scriptEnd).toBe(seconds(20)));
+  await vi.waitFor(() => expect(page.store.getState().extent.scriptEnd).toBe(seconds(20)));
   return { ...page, script: found.value.inputs.commands };
 }
 
@@ -27,7 +27,7 @@ describe("a scenario's script", () => {
   it("continues after a user command, with a one-time notification", async () => {
     const page = await aLesson();
     await tryCommand(page, quorum);
-    expect(page.store.getState().notice).toMatchObject({ text: "Scripted events will continue.", offers: "endScript" });
+    expect(page.store.getState().notice).toMatchObject({ text: "Scripted events will continue.", action: "endScript" });
     expect((await page.session.inputs()).inputs.commands.slice(1)).toEqual(page.script);
     page.store.getState().dismissNotice();
     await tryCommand(page, { kind: "crash", replicaId: replicaId(3) });

@@ -38,7 +38,7 @@ async function press(page: HeadlessPage, { step }: Story): Promise<void> {
   if (step.action.kind !== "search") return;
   const { query } = store.getState();
   if (query.vector === undefined) throw new Error("nothing was asked");
-  store.patchState({ comparison: await session.ask("search", query.vector, 5) });
+  store.patchState({ comparison: await session.query("search", query.vector, 5) });
 }
 
 /** Who is elected depends on when a button is pressed. */
@@ -117,7 +117,7 @@ describe("story buttons", () => {
     await performStoryAction(page, { kind: "endScript" });
     expect((await session.inputs()).inputs.commands).toEqual([]);
     await performStoryAction(page, { kind: "play" });
-    await vi.waitFor(() => expect(store.getState().playing).toBe(true));
+    await vi.waitFor(() => expect(store.getState().isPlaying).toBe(true));
   });
 
   it("announce a speed change, which undo reverts", async () => {
@@ -133,7 +133,7 @@ describe("story buttons", () => {
     });
     expect(store.getState().notice).toMatchObject({
       text: "Switched to real speed. This would take too long in slow motion.",
-      offers: "undo",
+      action: "undo",
     });
     await runsAt(1);
     await undoRun(page);
@@ -151,7 +151,7 @@ describe("story buttons", () => {
 
   it("report when there is no fault to replay", async () => {
     const page = await createHeadlessPage();
-    await performStoryAction(page, { kind: "again", at: seconds(1), copies: 2 });
+    await performStoryAction(page, { kind: "again", at: seconds(1), quorumSize: 2 });
     expect(page.store.getState().notice?.text).toMatch(/^There is no partition or crash to replay/);
   });
 });

@@ -1,7 +1,7 @@
 // Headlines follow the state of the page's run through waits, seeks and changes of mode.
 
 import { describe, expect, it, vi } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { type Address, clientId, clientIds, replicaIds } from "../../../src/base/ids.ts";
 import { nextChance, rngStream, Stream } from "../../../src/base/rng.ts";
 import { seconds } from "../../../src/base/units.ts";
@@ -33,7 +33,7 @@ async function headlineAt(page: HeadlessPage, at: number): Promise<string> {
 }
 
 async function pressButton(page: HeadlessPage): Promise<void> {
-  await performStoryAction(page, present(currentStory(page).step, "a button").action);
+  await performStoryAction(page, assertDefined(currentStory(page).step, "a button").action);
 }
 
 async function openCluster(page: HeadlessPage, cluster: Partial<ClusterConfig>, seed?: number): Promise<void> {
@@ -56,9 +56,9 @@ async function searchForNewest({ store, session }: HeadlessPage): Promise<void> 
     id,
     payload,
     embedding: { values },
-  } = present(puts.at(-1), "a write");
+  } = assertDefined(puts.at(-1), "a write");
   store.getState().chooseQuery(createVectorQuery({ id, payload, values }));
-  store.patchState({ comparison: await session.ask("search", values, 5) });
+  store.patchState({ comparison: await session.query("search", values, 5) });
 }
 
 describe("the headline", () => {
@@ -142,7 +142,7 @@ describe("“serving stale data”", () => {
     let claims = 0;
     for (let seed = 0; seed < caseCount(80, SETTINGS.length); seed += 1) {
       const rng = rngStream(seed, Stream.faults, 23);
-      await openCluster(page, present(SETTINGS[seed % SETTINGS.length], "settings"), seed);
+      await openCluster(page, assertDefined(SETTINGS[seed % SETTINGS.length], "settings"), seed);
       const side: readonly Address[] = [
         r1,
         ...clientIds(2).filter(() => seed < SETTINGS.length || nextChance(rng, 0.5)),

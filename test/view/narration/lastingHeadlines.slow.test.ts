@@ -1,6 +1,6 @@
 // Leaves a run alone after random commands, and judges the headline that remains by what its clients then see.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/assert.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
@@ -25,7 +25,7 @@ const ROUNDS = 5;
 const WATCHED_SECONDS = 12;
 
 function pick<Choice>(rng: RngState, choices: readonly Choice[]): Choice {
-  return present(choices[nextBelow(rng, choices.length)], "a choice");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
 }
 
 /** A fault and its repair. */
@@ -86,7 +86,7 @@ function findContradiction(
   if (/^Writes (?:have stopped|.*are failing)|No client can write|No shard/.test(headline) && hasWritten)
     return "writes succeeded";
   if (!/cannot acknowledge/.test(headline)) return undefined;
-  const { term } = present(
+  const { term } = assertDefined(
     store.getState().replicas.find((one) => one.replicaId === parseFirstReplicaId(headline)),
     "the replica",
   );
@@ -100,7 +100,7 @@ describe("after a long wait", () => {
 
   it.each(seeds)("the headline agrees with the clients and does not flicker, seed %i", (seed) => {
     const rng = rngStream(seed, Stream.faults, 22);
-    const mode = present(MODES[seed % MODES.length], "a mode");
+    const mode = assertDefined(MODES[seed % MODES.length], "a mode");
     const shards = seed % 3 === 2 ? { ...DEFAULT_SHARDS, count: 2 } : undefined;
     const cluster = { ...DEFAULT_CLUSTER, mode, readPolicy: pick(rng, POLICIES) };
     const narrated = new NarratedRun(

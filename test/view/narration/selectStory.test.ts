@@ -31,16 +31,22 @@ import { done, lost, replicaEvent } from "../store/eventFixtures.ts";
 
 function story(frame: Frame) {
   const store = createViewStore();
-  createFrameApplier(store)({ ...frame, frame, cut: undefined });
+  createFrameApplier(store)({ ...frame, frame, branchPoint: undefined });
   return selectStory(store.getState());
 }
 
 /** A story's texts in display order. */
 function storyLines(frame: Frame): readonly string[] {
-  const { sentence, reason, more, question, step, note, otherStep } = story(frame);
-  return [sentence, reason, more?.label, question, step && `[${step.label}]`, note, otherStep?.label].filter(
-    (words) => words !== undefined,
-  );
+  const { sentence, reason, secondaryButton, question, step, note, alternativeButton } = story(frame);
+  return [
+    sentence,
+    reason,
+    secondaryButton?.label,
+    question,
+    step && `[${step.label}]`,
+    note,
+    alternativeButton?.label,
+  ].filter((words) => words !== undefined);
 }
 
 const all = [aClient(c1, r1), aClient(c2, r2), aClient(c3, r3)];
@@ -49,7 +55,7 @@ const all = [aClient(c1, r1), aClient(c2, r2), aClient(c3, r3)];
 function without(...dead: readonly number[]): Frame {
   const alive = (id: number) => !dead.includes(id);
   return aFrame({
-    playing: true,
+    isPlaying: true,
     replicas: [
       aReplica(r1, { alive: alive(1), status: leading([r2, r3]) }),
       aReplica(r2, { alive: alive(2) }),
@@ -66,7 +72,7 @@ function twoTerms(parts: Partial<Frame> = {}): Frame {
     aReplica(r2, { status: inTermTwo }),
     aReplica(r3, { status: { ...inTermTwo, ...leading([r1, r2]) } }),
   ];
-  return aFrame({ playing: true, replicas, clients: all, ...parts });
+  return aFrame({ isPlaying: true, replicas, clients: all, ...parts });
 }
 
 /** A verdict for `count` lost writes that only `heldBy` had. */
@@ -81,7 +87,7 @@ const alone = [
   [r1, c1],
   [r2, r3, c2, c3],
 ];
-const cutAlone = { groups: alone, cuts: cutsBetween(alone) };
+const cutAlone = { groups: alone, disconnectedLinks: cutsBetween(alone) };
 
 /** r1 and r2 were both elected in the same term. */
 const bothChosen = aFrame({
@@ -96,9 +102,9 @@ function withoutLegacyLeader(mode: "asynchronous" | "quorum", parts: Partial<Fra
     aReplica(r2, { status: { ...inTermTwo, ...leading([r1, r3]) } }),
     aReplica(r3, { status: inTermTwo }),
   ];
-  const needed = mode === "asynchronous" ? 1 : 2;
-  const leaderships = [{ ...aLeadership(r1, 1, ZERO, seconds(1)), needed }, aLeadership(r2, 2, seconds(2))];
-  return aFrame({ playing: true, replicas, config: aConfig(3, { mode }), leaderships, ...parts });
+  const requiredAcks = mode === "asynchronous" ? 1 : 2;
+  const leaderships = [{ ...aLeadership(r1, 1, ZERO, seconds(1)), requiredAcks }, aLeadership(r2, 2, seconds(2))];
+  return aFrame({ isPlaying: true, replicas, config: aConfig(3, { mode }), leaderships, ...parts });
 }
 
 /** r1 leads, and the replicas in `who` have the given faults. */
@@ -109,7 +115,7 @@ function withConditions(
 ): Frame {
   const conditions = (id: number) => (who.includes(id) ? { ...HEALTHY, ...parts } : HEALTHY);
   return aFrame({
-    playing: true,
+    isPlaying: true,
     config: aConfig(3, config),
     replicas: [
       aReplica(r1, { status: leading([r2, r3], { conditions: conditions(1) }) }),
@@ -121,7 +127,7 @@ function withConditions(
 
 const peers = (config: Parameters<typeof aConfig>[1], parts: Partial<Frame> = {}) =>
   aFrame({
-    playing: true,
+    isPlaying: true,
     config: aConfig(3, { mode: "leaderless", ...config }),
     replicas: [r1, r2, r3].map((id) => aLeaderlessReplica(id, "==")),
     clients: all,
@@ -139,7 +145,7 @@ const healed = done({ kind: "heal" }, seconds(5));
 const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: readonly string[]])[] = [
   [
     "everybody is well",
-    { ...healthyTrio, playing: true },
+    { ...healthyTrio, isPlaying: true },
     [
       "Three replicas hold the same vectors.",
       "They run in this page. You can break them.",
@@ -223,7 +229,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "products get a new embedding",
-    { ...aFrame(), embedding: { second: [c1, c2, c3], left: 5 } },
+    { ...aFrame(), embedding: { secondModelClients: [c1, c2, c3], remainingItems: 5 } },
     [
       "The products are being re-embedded one by one.",
       "Old and new embeddings cannot be compared, so a search may miss products.",
@@ -232,7 +238,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "shops use two embedding models",
-    { ...aFrame(), clients: all, embedding: { second: [c1], left: 0 } },
+    { ...aFrame(), clients: all, embedding: { secondModelClients: [c1], remainingItems: 0 } },
     [
       "The clients use two different embedding models.",
       "Their embeddings cannot be compared, so a search may miss products.",
@@ -242,7 +248,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "a script goes on",
-    aFrame({ travelled: { ...aFrame().travelled, scriptEnd: seconds(60) } }),
+    aFrame({ extent: { ...aFrame().extent, scriptEnd: seconds(60) } }),
     [
       "Three replicas hold the same vectors.",
       "A script is running, with more events to come.",
@@ -253,10 +259,10 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   [
     "faults are repeated",
     aFrame({
-      gameDay: {
+      randomFaults: {
         plan: { fault: { kind: "crash" }, every: seconds(5), lasts: seconds(1) },
         nextAt: seconds(9),
-        struck: 2,
+        faultCount: 2,
       },
     }),
     [
@@ -278,7 +284,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "the leader is down, and time stands still",
-    { ...without(1), playing: false },
+    { ...without(1), isPlaying: false },
     [
       "r1 is down. The followers hold an election.",
       "Writes must wait for a new leader.",
@@ -288,7 +294,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "a replica asks for votes",
-    { ...electionOfFive, playing: true },
+    { ...electionOfFive, isPlaying: true },
     [
       "r1 is down. The followers hold an election.",
       "r3 is a candidate and needs three of five votes.",
@@ -411,7 +417,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "the leader is isolated and needs no copy",
-    aFrame({ ...cutAlone, playing: true, clients: all, config: aConfig(3, { mode: "asynchronous" }) }),
+    aFrame({ ...cutAlone, isPlaying: true, clients: all, config: aConfig(3, { mode: "asynchronous" }) }),
     [
       "r1 is isolated but still acknowledges writes.",
       "The followers no longer hear from r1, so they hold an election.",
@@ -422,8 +428,8 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   [
     "the leader needs no copy, but no client reaches it",
     aFrame({
-      cuts: cutsBetween([[r1], [r2, r3, c1, c2, c3]]),
-      playing: true,
+      disconnectedLinks: cutsBetween([[r1], [r2, r3, c1, c2, c3]]),
+      isPlaying: true,
       clients: all,
       config: aConfig(3, { mode: "asynchronous" }),
     }),
@@ -436,7 +442,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "the leader is isolated and needs a copy",
-    aFrame({ ...cutAlone, playing: true, clients: all }),
+    aFrame({ ...cutAlone, isPlaying: true, clients: all }),
     [
       "Nothing is lost, but r1 cannot acknowledge writes.",
       "The followers no longer hear from r1, so they hold an election.",
@@ -447,9 +453,9 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   [
     "messages pass one way only",
     aFrame({
-      playing: true,
+      isPlaying: true,
       clients: all,
-      cuts: [
+      disconnectedLinks: [
         { from: r2, to: r1 },
         { from: r3, to: r1 },
       ],
@@ -535,7 +541,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "two of five are on the side of the old leader",
-    { ...partitionOfFive, playing: true },
+    { ...partitionOfFive, isPlaying: true },
     [
       "r1 lacks a majority but still acknowledges writes.",
       "It doesn't know that r4 is now leader.",
@@ -546,10 +552,10 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   [
     "a follower is isolated with its client",
     aFrame({
-      playing: true,
+      isPlaying: true,
       clients: all,
       groups: [[r3, c3]],
-      cuts: cutsBetween([
+      disconnectedLinks: cutsBetween([
         [r3, c3],
         [r1, r2, c1, c2],
       ]),
@@ -711,8 +717,8 @@ describe("the story", () => {
   });
 
   it("says of a long run only that it is being computed", () => {
-    const frame = { ...healthyTrio, opening: { reached: ZERO, end: seconds(60) } };
-    expect(storyLines({ ...frame, travelled: { end: ZERO, fact: 0, branch: 0 } })).toEqual([
+    const frame = { ...healthyTrio, loadProgress: { reachedAt: ZERO, end: seconds(60) } };
+    expect(storyLines({ ...frame, extent: { end: ZERO, lastSequence: 0, branch: 0 } })).toEqual([
       "This run is being computed.",
       "A long run takes a while.",
       "It will open automatically.",
@@ -720,11 +726,11 @@ describe("the story", () => {
   });
 
   it("offers real speed when the next write would take most of a minute", () => {
-    const cut = { ...twoTerms(cutAlone), playing: true };
+    const cut = { ...twoTerms(cutAlone), isPlaying: true };
     const slow = ["[Continue at real speed]", "At this speed that may take a while."];
     expect(storyLines({ ...cut, playbackRate: 0.05 })).toEqual(expect.arrayContaining(slow));
     expect(storyLines({ ...cut, playbackRate: 1 })).toContain("Wait until the other side adds or updates a product.");
-    const old = { ...twoTerms({ ...cutAlone, config: aConfig(3, { mode: "asynchronous" }) }), playing: true };
+    const old = { ...twoTerms({ ...cutAlone, config: aConfig(3, { mode: "asynchronous" }) }), isPlaying: true };
     expect(storyLines({ ...old, playbackRate: 0.05 })).toEqual(expect.arrayContaining(slow));
     expect(storyLines({ ...old, playbackRate: 1 })).toContain("Wait until r1 acknowledges the next write.");
   });
@@ -743,8 +749,15 @@ describe("the story", () => {
   });
 
   it("reports a client that misses its own write, and offers session reads", () => {
-    const missed = { id: "p-001", deleted: false, age: millis(200), by: r3, behind: true, outstamped: false };
-    expect(storyLines(aFrame({ clients: [aClient(c3, r3, { missed })] }))).toEqual([
+    const missedWrite = {
+      id: "p-001",
+      deleted: false,
+      age: millis(200),
+      answeredBy: r3,
+      wasReplicaBehind: true,
+      wasOutstamped: false,
+    };
+    expect(storyLines(aFrame({ clients: [aClient(c3, r3, { missedWrite })] }))).toEqual([
       "r3's client cannot find its own write.",
       "r3 answered, but did not have the write yet.",
       "What if searches waited for it?",
@@ -753,10 +766,17 @@ describe("the story", () => {
   });
 
   it("blames clock skew when an older write wins in leaderless mode", () => {
-    const missed = { id: "p-001", deleted: false, age: millis(200), by: r3, behind: true, outstamped: true };
+    const missedWrite = {
+      id: "p-001",
+      deleted: false,
+      age: millis(200),
+      answeredBy: r3,
+      wasReplicaBehind: true,
+      wasOutstamped: true,
+    };
     const reasonOf = (clients: Frame["clients"]) => story(peers({}, { clients })).reason;
-    expect(reasonOf([aClient(c3, r3, { missed })])).toMatch(/a clock was wrong\.$/);
-    expect(reasonOf([aClient(c3, r3, { missed: { ...missed, outstamped: false } })])).toMatch(
+    expect(reasonOf([aClient(c3, r3, { missedWrite })])).toMatch(/a clock was wrong\.$/);
+    expect(reasonOf([aClient(c3, r3, { missedWrite: { ...missedWrite, wasOutstamped: false } })])).toMatch(
       /had not received the write\.$/,
     );
   });
@@ -791,7 +811,7 @@ describe("the story", () => {
     const gone = [1, 2].map((at) => ({ ...lost(at, 43 + at, seconds(6)), sequence: 2 + at }));
     const verdicts = [aLoss(2, [r1])];
     const afterLoss = aFrame({ counters, verdicts, events: [parted, whole, ...gone] });
-    expect(story(afterLoss).trace).toEqual({ cut: sides, gone: { from: r1, count: 2 } });
+    expect(story(afterLoss).trace).toEqual({ healedGroups: sides, lostWrites: { from: r1, count: 2 } });
     // A partition that lost nothing leaves no trace once it heals.
     expect(story(aFrame({ events: [parted, whole] })).trace).toBeUndefined();
   });
@@ -799,8 +819,11 @@ describe("the story", () => {
   it("offers to show the first loss and to explain the last", () => {
     const verdict = aLoss(1, [r1]);
     const counters = { ...calmCounters, acknowledgedWritesLost: 1 };
-    const { more, step } = story(aFrame({ counters, verdicts: [verdict], events: [lost(1, 44)] }));
-    expect(more).toEqual({ label: "Show me", action: { kind: "showBreak", verdict: "AcknowledgedWritesKept" } });
+    const { secondaryButton, step } = story(aFrame({ counters, verdicts: [verdict], events: [lost(1, 44)] }));
+    expect(secondaryButton).toEqual({
+      label: "Show me",
+      action: { kind: "showBreak", verdict: "AcknowledgedWritesKept" },
+    });
     expect(step?.action).toMatchObject({ kind: "why", question: { kind: "fact", at: seconds(6) } });
   });
 });

@@ -1,7 +1,7 @@
 // The story does not change while nothing happens.
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import type { ReplicationMode } from "../../../src/model/protocol/config/config.ts";
@@ -39,10 +39,10 @@ function collectStories(mode: ReplicationMode, commands: readonly Command[]): Re
   run.runUntil(seconds(5));
   for (const command of commands) run.command(command);
   const told = new Set<string>();
-  for (let at = seconds(12); at <= seconds(22); at = after(at, millis(100))) {
+  for (let at = seconds(12); at <= seconds(22); at = addTime(at, millis(100))) {
     run.runUntil(at);
     const frame = captureRunFrame(run);
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
     const { sentence, reason, question, step, note } = selectStory(store.getState());
     told.add([sentence, reason, question, step?.label, note].join(" | "));
   }

@@ -136,12 +136,12 @@ describe("applying frames", () => {
     const { fold } = aFold();
     const led = { replicaId: r1, term: term(2), from: millis(200), to: undefined };
     const events = [acknowledged(1, 1, seconds(6)), acknowledged(1, 2, seconds(8))];
-    const travelled = { end: seconds(9), fact: events[1]?.sequence ?? 0, branch: 0 };
-    fold(aFrame({ virtualNow: seconds(9), events, leaderships: [led], travelled }));
-    const back = { ...travelled, fact: events[0]?.sequence ?? 0 };
-    const state = fold(aFrame({ virtualNow: seconds(7), leaderships: [], travelled: back }));
+    const extent = { end: seconds(9), lastSequence: events[1]?.sequence ?? 0, branch: 0 };
+    fold(aFrame({ virtualNow: seconds(9), events, leaderships: [led], extent }));
+    const back = { ...extent, lastSequence: events[0]?.sequence ?? 0 };
+    const state = fold(aFrame({ virtualNow: seconds(7), leaderships: [], extent: back }));
     expect(state.feed).toEqual(events);
-    expect(state.travelled).toEqual(back);
+    expect(state.extent).toEqual(back);
     expect(state.lanes.leaderships).toEqual([led]);
   });
 
@@ -149,16 +149,16 @@ describe("applying frames", () => {
     const { fold } = aFold();
     const sample = (ms: number) => ({ at: millis(ms), lag: [0], queueDepth: [0] });
     const [first, second, third] = [acknowledged(1, 1, seconds(6)), done({ kind: "heal" }, seconds(8)), lost(1, 3)];
-    const travelled = (fact: number, branch: number) => ({ end: seconds(9), fact, branch });
+    const travelled = (lastSequence: number, branch: number) => ({ end: seconds(9), lastSequence, branch });
     const shown = { virtualNow: seconds(9), lanes: [sample(6_000), sample(8_000)] };
-    fold(aFrame({ ...shown, events: [first, second], travelled: travelled(second.sequence, 0) }));
+    fold(aFrame({ ...shown, events: [first, second], extent: travelled(second.sequence, 0) }));
     const crash = { ...done({ kind: "crash", replicaId: r1 }, seconds(7)), sequence: second.sequence };
     const state = fold(
-      aFrame({ virtualNow: seconds(9), events: [third], travelled: travelled(third.sequence, 0) }),
+      aFrame({ virtualNow: seconds(9), events: [third], extent: travelled(third.sequence, 0) }),
       aFrame({
         virtualNow: seconds(7),
         events: [crash],
-        travelled: { ...travelled(crash.sequence, 1), since: { at: seconds(7), facts: [first.sequence] } },
+        extent: { ...travelled(crash.sequence, 1), branchPoint: { at: seconds(7), sharedSequences: [first.sequence] } },
         lanes: [sample(7_100)],
       }),
     );

@@ -5,11 +5,11 @@ import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
 import type { SettingGroup, SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords, timeWithUnit, type ValueFormat, wholeNumber } from "./settingValues.ts";
+import { integerWithUnit, ON_OR_OFF, oneOfWords, timeWithUnit, type ValueFormat } from "./settingValues.ts";
 
 type Factors = readonly (readonly [dataCentre: string, copies: number])[];
 
-const FACTOR = wholeNumber("count", { min: 1, simulatedMax: MAX_REPLICAS });
+const FACTOR = integerWithUnit("count", { min: 1, simulatedMax: MAX_REPLICAS });
 /** One entry of a map in CQL or JSON, with the brace or comma before it. */
 const MAP_ENTRY = /[{,]\s*(?:'((?:[^']|'')+)'|"([^"\\]+)"|([\w-]+))\s*:\s*['"]?([\w.]+)['"]?\s*/gy;
 
@@ -50,7 +50,7 @@ const REPLICATION: SettingGroup<{ replication_factor: number | string }> = {
   settings: {
     replication_factor: {
       otherNames: ["replication"],
-      about: "Copies of each row.",
+      description: "Copies of each row.",
       format: REPLICATION_FORMAT,
       options: ["cluster.replicas", "cluster.regions"],
       formula: "the sum of the replication factors",
@@ -99,7 +99,7 @@ const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
   settings: {
     consistency: {
       otherNames: ["CONSISTENCY", "consistency_level", "consistencyLevel"],
-      about: "Replicas that a write waits for.",
+      description: "Replicas that a write waits for.",
       format: oneOfWords(LEVELS),
       default: "ONE",
       options: ["cluster.writeQuorum", "cluster.leaderless.quorumOf"],
@@ -147,7 +147,7 @@ const HINTS: SettingGroup<{ hinted_handoff_enabled: boolean }> = {
   form: "more",
   settings: {
     hinted_handoff_enabled: {
-      about: "Whether a replica gets missed writes later.",
+      description: "Whether a replica gets missed writes later.",
       format: ON_OR_OFF,
       default: true,
       options: ["cluster.leaderless.hintedHandoff"],
@@ -174,7 +174,7 @@ export const CASSANDRA_SETTINGS: SettingTable = {
       name: "max_hint_window",
       value: "3h",
       format: timeWithUnit({ min: 0 }),
-      when: ({ cluster }) => cluster.leaderless?.hintWindow === seconds(3 * 3_600),
+      appliesIf: ({ cluster }) => cluster.leaderless?.hintWindow === seconds(3 * 3_600),
     },
     { name: "commitlog_sync", value: "batch" },
   ],

@@ -12,7 +12,7 @@ import {
 import { defaultQuorumSize } from "../../../model/protocol/replication/quorumSizes.ts";
 import { MAX_SHARDS } from "../../../model/protocol/shards/shards.ts";
 import type { MappedConfig, Setting, SettingGroup } from "./settingTable.ts";
-import { oneOfWords, wholeNumber } from "./settingValues.ts";
+import { integerWithUnit, oneOfWords } from "./settingValues.ts";
 
 type Details = Pick<Setting<number>, "prefix" | "default" | "caveats">;
 
@@ -23,8 +23,11 @@ export function defineReplicaCount(name: string, details: Details, uncountedRepl
     settings: {
       [name]: {
         ...details,
-        about: uncountedReplicas === 0 ? "Copies of each item." : "Copies besides the primary.",
-        format: wholeNumber("count", { min: 1 - uncountedReplicas, simulatedMax: MAX_REPLICAS - uncountedReplicas }),
+        description: uncountedReplicas === 0 ? "Copies of each item." : "Copies besides the primary.",
+        format: integerWithUnit("count", {
+          min: 1 - uncountedReplicas,
+          simulatedMax: MAX_REPLICAS - uncountedReplicas,
+        }),
         options: ["cluster.replicas"],
         ...(uncountedReplicas > 0 && { formula: `${name} + ${uncountedReplicas}` }),
       },
@@ -35,10 +38,10 @@ export function defineReplicaCount(name: string, details: Details, uncountedRepl
 }
 
 export function defineShardCount(name: string, details: Details, limit: { readonly max?: number } = {}): SettingGroup {
-  const format = wholeNumber("count", { min: 1, ...limit, simulatedMax: MAX_SHARDS });
+  const format = integerWithUnit("count", { min: 1, ...limit, simulatedMax: MAX_SHARDS });
   return {
     label: "Shards",
-    settings: { [name]: { ...details, about: "Number of shards.", format, options: ["shards.count"] } },
+    settings: { [name]: { ...details, description: "Number of shards.", format, options: ["shards.count"] } },
     read: ({ shards }) => ({ values: { [name]: shards?.count ?? 1 } }),
     write: (values, { shards }) => (shards === undefined && values[name] === 1 ? {} : { "shards.count": values[name] }),
   };
@@ -56,7 +59,7 @@ export function checkEnoughReplicas(requiredReplicas: number, { cluster }: Mappe
   return `Every write would need ${requiredReplicas} replicas, but the cluster has only ${plural(cluster.replicaCount, "replica")}. Change this setting, or add replicas.`;
 }
 
-interface SearchTarget extends Pick<Setting<string>, "about" | "default" | "caveats"> {
+interface SearchTarget extends Pick<Setting<string>, "description" | "default" | "caveats"> {
   /** The read policy of each value. The first value with a policy describes a cluster that has it. */
   readonly policies: Readonly<Record<string, ReadPolicy>>;
   /** The values that select only some of the replicas that answer in the simulation. */

@@ -2,7 +2,7 @@ import { toMillis } from "../../../base/units.ts";
 import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, wholeNumber } from "./settingValues.ts";
+import { integerWithUnit, ON_OR_OFF } from "./settingValues.ts";
 
 const HEARTBEAT = "heartbeat-interval";
 const TIMEOUT = "election-timeout";
@@ -20,16 +20,16 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
   settings: {
     [HEARTBEAT]: {
       otherNames: ["ETCD_HEARTBEAT_INTERVAL"],
-      about: "Milliseconds between the leader’s messages.",
-      format: wholeNumber("milliseconds", { min: 1, max: 10_000 }),
+      description: "Milliseconds between the leader’s messages.",
+      format: integerWithUnit("milliseconds", { min: 1, max: 10_000 }),
       default: 100,
       options: ["cluster.heartbeatInterval"],
       caveats: [TUNING_CAVEAT],
     },
     [TIMEOUT]: {
       otherNames: ["ETCD_ELECTION_TIMEOUT"],
-      about: "Milliseconds of silence before an election.",
-      format: wholeNumber("milliseconds", { min: MIN_HEARTBEATS, max: 50_000 }),
+      description: "Milliseconds of silence before an election.",
+      format: integerWithUnit("milliseconds", { min: MIN_HEARTBEATS, max: 50_000 }),
       default: 1_000,
       options: ["cluster.electionTimeout"],
       formula: "1 to 2 times election-timeout, minus heartbeat-interval",
@@ -68,7 +68,7 @@ const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
   settings: {
     "pre-vote": {
       otherNames: ["ETCD_PRE_VOTE"],
-      about: "Whether a member asks before it starts an election.",
+      description: "Whether a member asks before it starts an election.",
       format: ON_OR_OFF,
       default: true,
       options: ["cluster.rules.preVote"],
@@ -87,7 +87,7 @@ const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
 };
 
 const READS = defineSearchTarget("consistency", {
-  about: "Where reads go: l (linearizable) needs the leader, and s (serializable) any member.",
+  description: "Where reads go: l (linearizable) needs the leader, and s (serializable) any member.",
   policies: { l: "linearizable", s: "any" },
   default: "l",
   caveats: [],

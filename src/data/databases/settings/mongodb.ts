@@ -8,9 +8,9 @@ import {
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
 import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { countOr, oneOfWords, wholeNumber } from "./settingValues.ts";
+import { countOr, integerWithUnit, oneOfWords } from "./settingValues.ts";
 
-const MILLISECONDS = wholeNumber("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.timing.max) });
+const MILLISECONDS = integerWithUnit("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.timing.max) });
 
 const WRITES: SettingGroup<{ w: number | "majority" }> = {
   label: "Write",
@@ -18,7 +18,7 @@ const WRITES: SettingGroup<{ w: number | "majority" }> = {
   settings: {
     w: {
       prefix: "writeConcern.",
-      about: "Members that a write waits for, or “majority”.",
+      description: "Members that a write waits for, or “majority”.",
       format: countOr("majority", 1),
       default: "majority",
       options: ["cluster.writeQuorum", "cluster.mode"],
@@ -52,7 +52,7 @@ const READS: SettingGroup<{ readPreference: (typeof READ_PREFERENCES)[number] }>
   form: "main",
   settings: {
     readPreference: {
-      about: "The members that answer searches.",
+      description: "The members that answer searches.",
       format: oneOfWords(READ_PREFERENCES),
       default: "primary",
       options: ["cluster.readPolicy"],
@@ -89,7 +89,7 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
   settings: {
     electionTimeoutMillis: {
       prefix: "settings.",
-      about: "Silence before an election.",
+      description: "Silence before an election.",
       format: MILLISECONDS,
       default: DEFAULT_ELECTION_TIMEOUT_MS,
       options: ["cluster.electionTimeout"],
@@ -104,7 +104,7 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
     },
     heartbeatIntervalMillis: {
       prefix: "settings.",
-      about: "Time between heartbeats.",
+      description: "Time between heartbeats.",
       format: MILLISECONDS,
       default: 2_000,
       options: ["cluster.heartbeatInterval"],
@@ -131,7 +131,7 @@ const CLIENT: SettingGroup<{ serverSelectionTimeoutMS: number }> = {
   label: "Client",
   settings: {
     serverSelectionTimeoutMS: {
-      about: "Time that a driver waits for a primary.",
+      description: "Time that a driver waits for a primary.",
       format: MILLISECONDS,
       default: 30_000,
       options: ["workload.clientTimeout"],

@@ -13,9 +13,9 @@ import {
   defineShardCount,
 } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { countOr, timeWithUnit, wholeNumber } from "./settingValues.ts";
+import { countOr, integerWithUnit, timeWithUnit } from "./settingValues.ts";
 
-export const CHECKED_BEFOREHAND: SettingCaveat = {
+export const ACTIVE_SHARDS_CAVEAT: SettingCaveat = {
   text: "Active replicas are counted before a write starts. They can still fail afterwards, so check _shards in the response.",
   source: "https://www.elastic.co/docs/api/doc/elasticsearch/operation/operation-create",
   appliesTo: (value) => value === "all" || Number(value) > 1,
@@ -27,11 +27,11 @@ const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
   settings: {
     wait_for_active_shards: {
       prefix: "index.write.",
-      about: "Active copies that a write needs, or “all”.",
+      description: "Active copies that a write needs, or “all”.",
       format: countOr("all", 0),
       default: 1,
       options: ["cluster.controller.minInSync"],
-      caveats: [CHECKED_BEFOREHAND],
+      caveats: [ACTIVE_SHARDS_CAVEAT],
     },
   },
   read: ({ cluster }) => {
@@ -81,7 +81,7 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
   settings: {
     [INTERVAL]: {
       prefix: DETECTION_TIME.prefix,
-      about: "Time between two checks of a node.",
+      description: "Time between two checks of a node.",
       format: timeWithUnit({ min: 100, simulatedMax: toMillis(LIMITS.timing.max) }),
       default: 1_000,
       options: ["cluster.controller.pingInterval"],
@@ -89,14 +89,14 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
     },
     [TIMEOUT]: {
       ...DETECTION_TIME,
-      about: "Time until a check fails.",
+      description: "Time until a check fails.",
       format: timeWithUnit({ min: 1, max: MAX_TIMEOUT_MS }),
       default: 10_000,
     },
     [RETRY_COUNT]: {
       ...DETECTION_TIME,
-      about: "Failed checks until a node counts as down.",
-      format: wholeNumber("count", { min: 1, simulatedMax: MAX_RETRY_COUNT }),
+      description: "Failed checks until a node counts as down.",
+      format: integerWithUnit("count", { min: 1, simulatedMax: MAX_RETRY_COUNT }),
       default: DEFAULT_RETRY_COUNT,
     },
   },
@@ -130,7 +130,7 @@ const REFRESH: SettingGroup<{ refresh_interval: number }> = {
   settings: {
     refresh_interval: {
       prefix: "index.",
-      about: "Time until a write is searchable.",
+      description: "Time until a write is searchable.",
       format: timeWithUnit({ min: 1, simulatedMax: toMillis(LIMITS.refreshInterval.max) }),
       default: 1_000,
       options: ["cluster.refreshInterval"],
@@ -151,7 +151,7 @@ const HEALING_SETTINGS: SettingGroup<{ delayed_timeout: number }> = {
   settings: {
     delayed_timeout: {
       prefix: "index.unassigned.node_left.",
-      about: "Time until a lost replica of a shard is rebuilt.",
+      description: "Time until a lost replica of a shard is rebuilt.",
       format: timeWithUnit({ min: 0, simulatedMax: toMillis(LIMITS.downtime.max) }),
       default: 60_000,
       options: ["shards.healAfter"],
@@ -166,7 +166,7 @@ const HEALING_SETTINGS: SettingGroup<{ delayed_timeout: number }> = {
 };
 
 const READS = defineSearchTarget("preference", {
-  about: "Where searches go: to any copy, or only to the primary.",
+  description: "Where searches go: to any copy, or only to the primary.",
   policies: { unset: "any", _primary: "leader" },
   default: "unset",
   caveats: [
@@ -202,7 +202,7 @@ export const OPENSEARCH_SETTINGS: SettingTable = {
       prefix: DETECTION_TIME.prefix,
       value: "10s",
       format: timeWithUnit({ min: 1 }),
-      when: ({ cluster }) => cluster.controller?.leaderTimeout === seconds(33),
+      appliesIf: ({ cluster }) => cluster.controller?.leaderTimeout === seconds(33),
     },
   ],
   notSimulated: {

@@ -4,7 +4,7 @@ import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/co
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
+import { integerWithUnit, ON_OR_OFF, type ValueFormat } from "./settingValues.ts";
 
 const DOCS = "https://github.com/patroni/patroni/blob/master/docs";
 
@@ -21,8 +21,8 @@ const TIMING_RULE =
 
 /** Patroni raises a smaller value instead of refusing it. */
 function secondsFrom(minimum: number, simulatedMax = LIMITS.controllerTimeout.max): ValueFormat<number> {
-  const format = wholeNumber("seconds", { min: 0, simulatedMax: toSeconds(simulatedMax) });
-  const { accepts, parse } = wholeNumber("seconds", { min: minimum, simulatedMax: toSeconds(simulatedMax) });
+  const format = integerWithUnit("seconds", { min: 0, simulatedMax: toSeconds(simulatedMax) });
+  const { accepts, parse } = integerWithUnit("seconds", { min: minimum, simulatedMax: toSeconds(simulatedMax) });
   return { accepts, parse: (text) => ("value" in format.parse(text) ? format.parse(text) : parse(text)) };
 }
 
@@ -31,21 +31,21 @@ const TIMINGS: SettingGroup<typeof MINIMUM> = {
   form: "main",
   settings: {
     ttl: {
-      about: "Seconds until a silent leader is replaced.",
+      description: "Seconds until a silent leader is replaced.",
       format: secondsFrom(MINIMUM.ttl),
       default: 30,
       options: ["cluster.controller.failoverAfter"],
       caveats: [EDIT_CONFIG],
     },
     loop_wait: {
-      about: "Seconds between Patroni’s checks.",
+      description: "Seconds between Patroni’s checks.",
       format: secondsFrom(MINIMUM.loop_wait, LIMITS.timing.max),
       default: 10,
       options: ["cluster.controller.pingInterval"],
       caveats: [EDIT_CONFIG],
     },
     retry_timeout: {
-      about: "Seconds that the leader retries etcd.",
+      description: "Seconds that the leader retries etcd.",
       format: secondsFrom(MINIMUM.retry_timeout),
       default: 10,
       options: ["cluster.controller.lease"],
@@ -94,7 +94,7 @@ const WRITES: SettingGroup<{
   form: "main",
   settings: {
     synchronous_mode: {
-      about: "Whether writes wait for a standby.",
+      description: "Whether writes wait for a standby.",
       format: ON_OR_OFF,
       default: false,
       options: ["cluster.mode"],
@@ -105,15 +105,15 @@ const WRITES: SettingGroup<{
       caveats: [EDIT_CONFIG],
     },
     synchronous_node_count: {
-      about: "Standbys that a write waits for.",
-      format: wholeNumber("count", { min: 1 }),
+      description: "Standbys that a write waits for.",
+      format: integerWithUnit("count", { min: 1 }),
       default: 1,
       options: ["cluster.writeQuorum"],
       formula: "synchronous_node_count + 1",
       caveats: [EDIT_CONFIG],
     },
     synchronous_mode_strict: {
-      about: "Whether writes stop without any standby.",
+      description: "Whether writes stop without any standby.",
       format: ON_OR_OFF,
       default: false,
       options: ["cluster.controller.minInSync"],
@@ -172,8 +172,8 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
   form: "more",
   settings: {
     maximum_lag_on_failover: {
-      about: "Bytes of log that a new leader may lack.",
-      format: wholeNumber("bytes", { min: 0, simulatedMax: Math.round(LIMITS.maxFailoverLag.max * ROW_BYTES) }),
+      description: "Bytes of log that a new leader may lack.",
+      format: integerWithUnit("bytes", { min: 0, simulatedMax: Math.round(LIMITS.maxFailoverLag.max * ROW_BYTES) }),
       default: DEFAULT_LAG_BYTES,
       options: ["cluster.controller.maxFailoverLag"],
       formula: "maximum_lag_on_failover ÷ the size of a write",
@@ -201,7 +201,7 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
   form: "more",
   settings: {
     failsafe_mode: {
-      about: "Whether a leader that reaches all members carries on without etcd.",
+      description: "Whether a leader that reaches all members carries on without etcd.",
       format: ON_OR_OFF,
       default: false,
       options: ["cluster.controller.failsafe"],
@@ -220,7 +220,7 @@ const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
 };
 
 const READS = defineSearchTarget("target_session_attrs", {
-  about: "Where searches go: to the primary, or also to standbys.",
+  description: "Where searches go: to the primary, or also to standbys.",
   policies: { primary: "leader", "read-write": "leader", any: "any", "prefer-standby": "any" },
   approximated: ["prefer-standby"],
   default: "any",

@@ -1,7 +1,7 @@
 import { usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
-import { oneOfWords, wholeNumber } from "./settingValues.ts";
+import { integerWithUnit, oneOfWords } from "./settingValues.ts";
 
 export const PARTIAL_WRITES: SettingCaveat = {
   text: "A failed write can stay on some replicas, which differ until the client repeats the write.",
@@ -14,8 +14,8 @@ const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
   form: "main",
   settings: {
     write_consistency_factor: {
-      about: "Replicas on which a write must succeed.",
-      format: wholeNumber("count", { min: 1 }),
+      description: "Replicas on which a write must succeed.",
+      format: integerWithUnit("count", { min: 1 }),
       default: 1,
       options: ["cluster.controller.minInSync"],
       caveats: [PARTIAL_WRITES],
@@ -40,7 +40,7 @@ const ORDERING_SETTINGS: SettingGroup<{ ordering: string }> = {
   label: "Failover",
   settings: {
     ordering: {
-      about: "Whether writes go through one replica.",
+      description: "Whether writes go through one replica.",
       format: oneOfWords(["weak", "medium"]),
       default: "weak",
       options: [],
@@ -72,7 +72,7 @@ export const QDRANT_SETTINGS: SettingTable = {
   countShards: (nodes) => nodes,
   fixed: [
     { name: "wait", value: true },
-    { name: "consistency", value: 1, when: ({ cluster }) => cluster.readPolicy !== "quorum" },
+    { name: "consistency", value: 1, appliesIf: ({ cluster }) => cluster.readPolicy !== "quorum" },
     { name: "update_rate_limit", prefix: "config.storage.performance.", value: 64 },
   ],
   notSimulated: {

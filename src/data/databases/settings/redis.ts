@@ -4,7 +4,7 @@ import { listControllerMembers } from "../../../model/protocol/controller/contro
 import { countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";
+import { integerWithUnit, ON_OR_OFF, oneOfWords, type ParsedValue, YES_OR_NO } from "./settingValues.ts";
 
 const REDIS_CONF = "https://github.com/redis/redis/blob/unstable/redis.conf";
 
@@ -20,8 +20,8 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
   form: "main",
   settings: {
     [DOWN_AFTER]: {
-      about: "Time until a silent master counts as down.",
-      format: wholeNumber("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.controllerTimeout.max) }),
+      description: "Time until a silent master counts as down.",
+      format: integerWithUnit("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.controllerTimeout.max) }),
       default: 30_000,
       options: ["cluster.controller.failoverAfter"],
       caveats: [
@@ -65,15 +65,15 @@ const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, numbe
   form: "more",
   settings: {
     [MIN_REPLICAS]: {
-      about: "Replicas without which the master refuses writes.",
-      format: wholeNumber("count", { min: 0 }),
+      description: "Replicas without which the master refuses writes.",
+      format: integerWithUnit("count", { min: 0 }),
       default: 0,
       options: ["cluster.controller.minFollowers"],
       caveats: [LIMITED_PROTECTION],
     },
     [MAX_LAG]: {
-      about: "Seconds until a silent replica no longer counts.",
-      format: wholeNumber("seconds", { min: 1, simulatedMax: toSeconds(LIMITS.controllerTimeout.max) }),
+      description: "Seconds until a silent replica no longer counts.",
+      format: integerWithUnit("seconds", { min: 1, simulatedMax: toSeconds(LIMITS.controllerTimeout.max) }),
       default: DEFAULT_MAX_LAG_SECONDS,
       options: ["cluster.controller.followerTimeout"],
       caveats: [LIMITED_PROTECTION],
@@ -105,7 +105,7 @@ const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
   form: "more",
   settings: {
     appendonly: {
-      about: "Whether a restarted server still has its writes.",
+      description: "Whether a restarted server still has its writes.",
       format: YES_OR_NO,
       default: false,
       options: ["cluster.rules.persistLog"],
@@ -141,7 +141,7 @@ const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
   form: "main",
   settings: {
     client: {
-      about: "Sticky clients stay with a silent master. Following clients move to the new one.",
+      description: "Sticky clients stay with a silent master. Following clients move to the new one.",
       otherNames: ["failoverDetector"],
       format: { ...CLIENT_WORDS, parse: parseClient },
       default: "sticky",
@@ -162,7 +162,7 @@ const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
 };
 
 const READS = defineSearchTarget("role", {
-  about: "Where searches go: to the master, or to replicas.",
+  description: "Where searches go: to the master, or to replicas.",
   policies: { master: "leader", slave: "any" },
   approximated: ["slave"],
   default: "master",

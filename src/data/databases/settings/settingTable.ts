@@ -31,7 +31,7 @@ export interface Setting<Value extends SettingValue = SettingValue> {
   readonly prefix?: string;
   readonly otherNames?: readonly string[];
   /** Short enough for a hint in the form. It names the unit of a bare number. */
-  readonly about: string;
+  readonly description: string;
   readonly format: ValueFormat<Value>;
   /** What the form adds to a choice that does not explain itself. */
   readonly choiceNotes?: Readonly<Record<string, string>>;
@@ -112,7 +112,7 @@ interface FixedSetting extends SettingName {
   /** Reads other spellings of the value. Switches and plain words need none. */
   readonly format?: ValueFormat<SettingValue>;
   /** Absent if the simulation has this value in every cluster. */
-  readonly when?: (config: MappedConfig) => boolean;
+  readonly appliesIf?: (config: MappedConfig) => boolean;
 }
 
 export function listRows(...groups: readonly SettingGroup[]): readonly SettingRow[] {

@@ -56,7 +56,7 @@ function createNumberFormat(
 }
 
 /** A bare number has the given unit. A number with a unit of its own, such as "40s", is converted. */
-export function wholeNumber(unit: keyof typeof SUFFIXES, range: NumberRange): ValueFormat<number> {
+export function integerWithUnit(unit: keyof typeof SUFFIXES, range: NumberRange): ValueFormat<number> {
   const noun = unit === "count" ? "a whole number" : `a whole number of ${unit}`;
   return createNumberFormat(noun, SUFFIXES[unit], range, formatCount);
 }
@@ -101,7 +101,7 @@ export function oneOfWords<const Word extends string>(allowedWords: readonly Wor
 
 /** A number of replicas, or a lower-case word such as "majority". */
 export function countOr<const Word extends string>(word: Word, min: number): ValueFormat<number | Word> {
-  const count = wholeNumber("count", { min });
+  const count = integerWithUnit("count", { min });
   const accepts = `${word} or ${count.accepts}`;
   return {
     accepts,

@@ -5,7 +5,7 @@ import { leaderlessConfigOf, metadataOf, usesRegionalQuorums } from "../../../mo
 import { listMemberMachines } from "../../../model/protocol/controller/controllerMembers.ts";
 import { countLevel, defineReplicaCount, defineShardCount, findWriteLevel } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords, wholeNumber } from "./settingValues.ts";
+import { integerWithUnit, ON_OR_OFF, oneOfWords } from "./settingValues.ts";
 
 const LEVELS = ["ONE", "QUORUM", "ALL"] as const;
 
@@ -21,7 +21,7 @@ const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
   settings: {
     consistency_level: {
       otherNames: ["consistencyLevel", "consistency"],
-      about: "How many of the live replicas a write waits for.",
+      description: "How many of the live replicas a write waits for.",
       format: oneOfWords(LEVELS),
       default: "QUORUM",
       options: ["cluster.writeQuorum"],
@@ -55,8 +55,8 @@ const VOTERS: SettingGroup<{ RAFT_BOOTSTRAP_EXPECT: number }> = {
   settings: {
     RAFT_BOOTSTRAP_EXPECT: {
       otherNames: ["env.RAFT_BOOTSTRAP_EXPECT"],
-      about: "Nodes that vote for the Raft leader, which every write needs.",
-      format: wholeNumber("count", { min: 1 }),
+      description: "Nodes that vote for the Raft leader, which every write needs.",
+      format: integerWithUnit("count", { min: 1 }),
       default: 1,
       options: ["cluster.metadata.voters"],
       caveats: [
@@ -87,7 +87,8 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
   settings: {
     asyncEnabled: {
       prefix: "replicationConfig.",
-      about: "Whether replicas repair each other. Before version 1.38, choose false unless you have turned it on.",
+      description:
+        "Whether replicas repair each other. Before version 1.38, choose false unless you have turned it on.",
       format: ON_OR_OFF,
       choiceNotes: { false: "before 1.38", true: "from 1.38" },
       options: ["cluster.leaderless.antiEntropy"],

@@ -1,7 +1,7 @@
 /** Expands repeated (`every`) and temporary (`for`) actions into individual timed occurrences. */
 
 import { MAX_REPLICAS } from "../../../base/ids.ts";
-import { after, type Micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, ZERO } from "../../../base/units.ts";
 import type { FaultIds, ZoneCondition } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { findFault } from "../../../model/protocol/faults/faultTable.ts";
@@ -37,9 +37,9 @@ export interface RunEnd {
   readonly until: Micros;
   readonly inclusive: boolean;
   /** True to omit actions that no run could execute. Otherwise a file with such an action is refused. */
-  readonly leavesOut: boolean;
+  readonly omitsImpossible: boolean;
   /** True if the run continues past `until`, so the ends of active faults are still scheduled. */
-  readonly goesOn?: boolean | undefined;
+  readonly continuesPastEnd?: boolean | undefined;
 }
 
 /** Limit of actions in a run. Each repetition counts, and also each action that ends another. */
@@ -128,7 +128,7 @@ export function expandActionSchedule(
   end: RunEnd,
   zones: ZoneCandidates,
 ): readonly Occurrence[] {
-  const { until, inclusive, goesOn = false } = end;
+  const { until, inclusive, continuesPastEnd = false } = end;
   const isBefore = (at: Micros) => (inclusive ? at <= until : at < until);
   const labelOf = defaultLabels(actions);
   const occurrences: Occurrence[] = [];
@@ -156,13 +156,13 @@ export function expandActionSchedule(
           action,
           numbers: ending?.isFault === true ? { starts: lastFaultNumber } : faultNumbers,
         });
-      const endAt = after(at, duration);
-      if (at >= since && ending !== undefined && (goesOn || isBefore(endAt))) {
+      const endAt = addTime(at, duration);
+      if (at >= since && ending !== undefined && (continuesPastEnd || isBefore(endAt))) {
         const numbers = ending.isFault ? { ends: lastFaultNumber } : {};
         occurrences.push({ ...sharedFields, ...temporaryMark(true), at: endAt, action: ending.action, numbers });
       }
       if (every === undefined) break;
-      at = after(at, every);
+      at = addTime(at, every);
     }
   }
   return occurrences.sort((a, b) => a.at - b.at);

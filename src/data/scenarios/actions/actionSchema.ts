@@ -144,7 +144,7 @@ const settingAction = <Name extends string, Keys extends CodecShape>(name: Name,
 
 /** The two spellings of an action that changes settings. Both decode to the kind of the old spelling. */
 function aliasedSettingAction<Name extends AliasedName, Keys extends CodecShape>(name: Name, keys: Keys) {
-  const oldName: OldSpelling<Name> = ALIASES[name].old;
+  const oldName: OldSpelling<Name> = ALIASES[name].oldName;
   const [current, legacy] = [settingAction(name, keys), settingAction(oldName, keys)];
   const read: typeof legacy.read = (file) => legacy.read({ ...file, do: oldName });
   return [

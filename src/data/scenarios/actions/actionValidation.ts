@@ -149,7 +149,7 @@ function targetProblem(topology: Topology, path: JsonPath, action: TargetFields)
 function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
   if (!("leftOut" in action) || !Array.isArray(action.leftOut)) return undefined;
   const kind = action.do === "link" ? "setLink" : isRandomFaults(action) ? "setGameDay" : action.do;
-  const keys: readonly string[] = partsOf({ kind: kind === "setHedgeAfter" ? ALIASES[kind].old : kind }).map(
+  const keys: readonly string[] = partsOf({ kind: kind === "setHedgeAfter" ? ALIASES[kind].oldName : kind }).map(
     toOptionName,
   );
   if (keys.length === 0) return problemAt([...path, "leftOut"], "must be true or false", action.leftOut);

@@ -1,6 +1,6 @@
 /** Converts the actions of a checked scenario to timed commands, and finds actions that no run could execute. */
 
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import {
   type Address,
   type ClientId,
@@ -97,7 +97,7 @@ function partitionSteps(
 ): StepsResult {
   const { regions, replicaCount } = config.cluster;
   const region = action.groups.flat().find((name) => regions.some((candidate) => candidate.name === name));
-  if (region === undefined || headcount.given === replicaCount)
+  if (region === undefined || headcount.maxReplicas === replicaCount)
     return [{ kind: "partition", groups: resolvePartitionGroups(action, config, headcount) }];
   return {
     key: "groups",
@@ -193,7 +193,7 @@ function compileOccurrence(occurrence: Occurrence, config: RunConfig, headcount:
       return [{ kind, lasts, ...plan }];
     }
     case "removeMachine":
-      return [{ kind: "removeMachine", machine: present(action.machine, "the machine to remove") }];
+      return [{ kind: "removeMachine", machine: assertDefined(action.machine, "the machine to remove") }];
     case "partition":
       return partitionSteps(action, config, headcount);
     case "link":
@@ -271,7 +271,7 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
   const stepsByAction = new Map<DecodedAction, StepsResult>();
   const temporarySettings = new TemporarySettings();
   let config = start;
-  let headcount: MembershipBound = { given: start.cluster.replicaCount, mayHaveChanged: false };
+  let headcount: MembershipBound = { maxReplicas: start.cluster.replicaCount, mayHaveChanged: false };
   for (const occurrence of expandActionSchedule(actions, end, zones)) {
     const { at, action, file, position, numbers, ifInZone } = occurrence;
     const steps = stepsByAction.get(action) ?? compileOccurrence(occurrence, config, headcount);
@@ -302,8 +302,8 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
         };
       }
       // Membership requests complete at run time, so assume that every replica added so far may be a voter.
-      const largest = { ...config, cluster: clusterOfSize(config.cluster, headcount.given) };
-      const problem = end.leavesOut ? undefined : findImpossibleAction(file, position, step, largest);
+      const largest = { ...config, cluster: clusterOfSize(config.cluster, headcount.maxReplicas) };
+      const problem = end.omitsImpossible ? undefined : findImpossibleAction(file, position, step, largest);
       if (problem !== undefined) return { ok: false, problem };
       const command = markOverridden(file, step);
       commands.push({ at, command, ...sharedFields });

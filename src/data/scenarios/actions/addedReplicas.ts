@@ -8,7 +8,7 @@ import type { ScenarioStep } from "./requestActions.ts";
 /** An upper bound, because membership requests complete or fail only at run time. */
 export interface MembershipBound {
   /** Maximum number of replicas that the run may have had. */
-  readonly given: number;
+  readonly maxReplicas: number;
   /** True once the voters may have changed. */
   readonly mayHaveChanged: boolean;
 }
@@ -18,12 +18,12 @@ export function membershipBoundAfter(previousBound: MembershipBound, step: Scena
   switch (command.kind) {
     case "addReplica":
     case "replaceReplica":
-      return { given: Math.min(previousBound.given + 1, MAX_REPLICAS), mayHaveChanged: true };
+      return { maxReplicas: Math.min(previousBound.maxReplicas + 1, MAX_REPLICAS), mayHaveChanged: true };
     case "removeReplica":
     case "forceNewCluster":
       return { ...previousBound, mayHaveChanged: true };
     case "changeMembers":
-      return { given: highestOf(previousBound.given, command.voters), mayHaveChanged: true };
+      return { maxReplicas: highestOf(previousBound.maxReplicas, command.voters), mayHaveChanged: true };
     default:
       return previousBound;
   }
@@ -55,7 +55,7 @@ export interface HighestReplica {
 /** The highest numbers in a run that begins with `initialCount` replicas. */
 export function highestReplica(initialCount: number, actions: readonly ActionFile[]): HighestReplica {
   const addingActions = actions.filter((action) => ["addReplica", "replaceReplica", "setMembers"].includes(action.do));
-  const steps: { readonly at: number; readonly given: number }[] = [];
+  const steps: { readonly at: number; readonly maxReplicas: number }[] = [];
   const boundsByAction = new Map<ActionFile, number>();
   let highestEver = initialCount;
   for (const action of addingActions.toSorted((a, b) => firstRunTime(a) - firstRunTime(b))) {
@@ -65,12 +65,12 @@ export function highestReplica(initialCount: number, actions: readonly ActionFil
       MAX_REPLICAS,
       highestOf(highestEver, action.do === "setMembers" ? numbersOf(action.voters) : [highestEver + times]),
     );
-    if (highestAfter > highestEver) steps.push({ at: firstRunTime(action), given: highestAfter });
+    if (highestAfter > highestEver) steps.push({ at: firstRunTime(action), maxReplicas: highestAfter });
     highestEver = highestAfter;
   }
   return {
     ever: highestEver,
-    at: (action) => steps.findLast(({ at }) => at <= firstRunTime(action))?.given ?? initialCount,
+    at: (action) => steps.findLast(({ at }) => at <= firstRunTime(action))?.maxReplicas ?? initialCount,
     before: (action) => boundsByAction.get(action) ?? highestEver,
   };
 }

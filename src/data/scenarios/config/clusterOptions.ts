@@ -23,29 +23,29 @@ export const indexShape = {
     "index",
     option(oneOf(["hnsw", "none"]), {
       default: DEFAULT_INDEX.kind,
-      about: "`none` selects exact search.",
+      description: "`none` selects exact search.",
     }),
   ),
   m: option(integerInLimit(INDEX_LIMITS.m), {
     default: DEFAULT_INDEX.m,
-    about: "The number of links from each item in each layer.",
+    description: "The number of links from each item in each layer.",
   }),
   efConstruction: option(integerInLimit(INDEX_LIMITS.efConstruction), {
     default: DEFAULT_INDEX.efConstruction,
-    about: "The number of candidates considered when an item is inserted.",
+    description: "The number of candidates considered when an item is inserted.",
   }),
   ef: option(integerInLimit(INDEX_LIMITS.ef), {
     default: DEFAULT_INDEX.ef,
-    about: "The number of candidates considered by a search.",
+    description: "The number of candidates considered by a search.",
   }),
   insertTime: durationOption(LIMITS.insertTime, {
     default: ZERO,
-    about: "The time per vector that a replica needs to [rebuild its index](#index-rebuilds).",
+    description: "The time per vector that a replica needs to [rebuild its index](#index-rebuilds).",
   }),
   replicas: option(listCodec(replica, 1), {
     type: "list of replicas",
     ifOmitted: "all",
-    about: "The replicas that use the index. The others search exactly.",
+    description: "The replicas that use the index. The others search exactly.",
   }),
 };
 
@@ -71,82 +71,82 @@ const CONFLICT_RULES = ["lastWrite", "siblings", "newestModel", "mean"] as const
 export const leaderlessShape = {
   conflictRule: option(oneOf(CONFLICT_RULES), {
     default: DEFAULT_LEADERLESS.conflictRule,
-    about:
+    description:
       "Resolves concurrent writes by keeping the later timestamp, showing both versions, showing the newer embedding model's version, or averaging the embeddings.",
   }),
   readRepair: option(oneOf(["off", "background", "blocking"]), {
     default: DEFAULT_LEADERLESS.readRepair,
-    about: "Whether a read updates the stale replicas that it finds, and whether it waits for them.",
+    description: "Whether a read updates the stale replicas that it finds, and whether it waits for them.",
   }),
   askBeforeWriting: option(flag, {
     default: DEFAULT_LEADERLESS.askBeforeWriting,
-    about: "The coordinator reads R replicas first and chooses a later timestamp than theirs.",
+    description: "The coordinator reads R replicas first and chooses a later timestamp than theirs.",
   }),
   hintedHandoff: option(flag, {
     default: DEFAULT_LEADERLESS.hintedHandoff,
-    about: "The coordinator keeps a write for an unreachable replica and delivers it later.",
+    description: "The coordinator keeps a write for an unreachable replica and delivers it later.",
   }),
   antiEntropy: option(flag, {
     default: DEFAULT_LEADERLESS.antiEntropy,
-    about: "Replicas compare and repair their data in the background.",
+    description: "Replicas compare and repair their data in the background.",
   }),
   antiEntropyInterval: option(durationCodec, {
     default: DEFAULT_LEADERLESS.antiEntropyInterval,
-    about: "The time between comparisons.",
+    description: "The time between comparisons.",
   }),
   confirmNeighbours: option(flag, {
     default: DEFAULT_LEADERLESS.confirmNeighbours,
-    about: "A search asks R replicas for the current version of every result.",
+    description: "A search asks R replicas for the current version of every result.",
   }),
   tombstoneGrace: option(durationCodec, {
     default: DEFAULT_LEADERLESS.tombstoneGrace,
-    about: "How long a replica remembers a delete.",
+    description: "How long a replica remembers a delete.",
   }),
   quorumOf: option(oneOf(["all", "region"]), {
     default: DEFAULT_LEADERLESS.quorumOf,
-    about:
+    description:
       "Whether W and R count all replicas, or only those in the coordinator's region. With `region`, neither may exceed the size of the smallest region. It has no effect without `cluster.regions`, and so none with shards.",
   }),
   bootstrap: option(flag, {
     neutral: false,
-    about:
+    description:
       "A replica that restarts with an empty disk refuses clients until it has streamed the data of every replica that answers, and of at least one. If it crashes meanwhile, it restarts with what it has.",
   }),
   drain: option(flag, {
     neutral: false,
-    about:
+    description:
       "A rolling restart waits 1.5 s after each replica returns, so that no coordinator stops before it has stored its hints.",
   }),
   hintWindow: option(durationCodec, {
     neutral: serializeDuration(DEFAULT_HINT_WINDOW),
-    about: "How long a hint is kept, up to half of `tombstoneGrace`.",
+    description: "How long a hint is kept, up to half of `tombstoneGrace`.",
   }),
   maxHints: option(integerInLimit(LIMITS.maxHints), {
     neutral: DEFAULT_MAX_HINTS,
-    about: "The most hints on one replica, which drops the oldest first.",
+    description: "The most hints on one replica, which drops the oldest first.",
   }),
   repairDelay: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about: "Anti-entropy skips items that were written more recently than this. Deletes are not delayed.",
+    description: "Anti-entropy skips items that were written more recently than this. Deletes are not delayed.",
   }),
   hintInterval: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about:
+    description:
       "Each replica sends its hints in rounds that are this far apart, but at least 10 ms. A hint leaves in its second round, or in its first if its replica has restarted, and a rolling restart does not wait for it. Zero means as soon as it hears from their replica.",
   }),
   dropsLateWrites: option(flag, {
     neutral: false,
-    about:
+    description:
       "A replica discards a coordinator's write that has waited in its queue for 1.5 s, so it is stale after a pause until it is repaired.",
   }),
   forwardSearchesFor: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about:
+    description:
       "With R = 1, a coordinator passes each search to one random replica that counts towards R, which may be itself. It keeps choosing a silent replica for this long, unless a rolling restart stopped that replica. Zero means that it asks all replicas.",
   }),
   rotatingClients: option(flag, {
     neutral: false,
-    about:
+    description:
       "A client sends its requests to each replica in turn, but with regional quorums only within its region. It skips only the replicas that refuse connections. It has no effect with shards.",
   }),
 } satisfies Record<keyof LeaderlessConfig, OptionField>;
@@ -163,12 +163,12 @@ export const leaderless = mapCodec(
 export const membershipShape = {
   membershipChange: option(oneOf(["single", "joint", "atOnce"]), {
     default: "single",
-    about:
+    description:
       "Changes one voter at a time, uses joint consensus, or replaces the voters in one log entry (which is unsafe).",
   }),
   changeCounts: option(oneOf(["written", "committed"]), {
     default: "written",
-    about:
+    description:
       "Whether a replica uses a new membership once it is in the replica's log, or only once it is committed (as in etcd). It cannot change after the first membership action.",
   }),
 };

@@ -49,113 +49,113 @@ export const clusterShape = {
   preset: option(presetName, {
     type: "the name of a [preset](../databases/README.md)",
     ifOmitted: "none",
-    about: "Starts from the settings of a real database, such as `opensearch`. The other options override them.",
+    description: "Starts from the settings of a real database, such as `opensearch`. The other options override them.",
   }),
   settings: option(z.record(z.string(), settingValue, { error: 'must be an object, such as { "ttl": 40 }' }), {
     type: "object",
     ifOmitted: "none",
-    about:
+    description:
       'The preset\'s [database settings](../databases/README.md#the-databases-own-settings) under their own names, such as `{ "ttl": 40 }`.',
   }),
   replicas: renamedField(
     "replicaCount",
     option(integerWithin(1, 50), {
       default: DEFAULT_CLUSTER.replicaCount,
-      about: "The number of replicas, N. In a sharded cluster, the number for each shard.",
+      description: "The number of replicas, N. In a sharded cluster, the number for each shard.",
     }),
   ),
   mode: option(mode, {
     default: DEFAULT_CLUSTER.mode,
-    about: "The replication mode.",
+    description: "The replication mode.",
   }),
   writeQuorum: option(integerWithin(1, 50), {
     type: "integer, 1 to N",
     ifOmitted: "a majority",
-    about: "W: how many replicas must store a write before it is acknowledged, in quorum and leaderless mode.",
+    description: "W: how many replicas must store a write before it is acknowledged, in quorum and leaderless mode.",
   }),
   readQuorum: option(integerWithin(1, 50), {
     type: "integer, 1 to N",
     ifOmitted: "a majority",
-    about: "R: how many replicas must answer a read, with the `quorum` read policy and in leaderless mode.",
+    description: "R: how many replicas must answer a read, with the `quorum` read policy and in leaderless mode.",
   }),
   degrade: renamedField(
     "synchronousDegrades",
     option(flag, {
       default: DEFAULT_CLUSTER.synchronousDegrades,
-      about: "In `sync` mode, lets the leader acknowledge writes alone while a replica is unresponsive.",
+      description: "In `sync` mode, lets the leader acknowledge writes alone while a replica is unresponsive.",
     }),
   ),
   electionTimeout: option(durationRangeCodec, {
     type: "two durations",
     default: DEFAULT_CLUSTER.electionTimeout,
-    about: "The range from which each election timeout is drawn.",
+    description: "The range from which each election timeout is drawn.",
   }),
   heartbeatInterval: option(durationCodec, {
     default: DEFAULT_CLUSTER.heartbeatInterval,
-    about: "The time between the leader's heartbeats.",
+    description: "The time between the leader's heartbeats.",
   }),
   entriesPerMessage: option(integerWithin(LIMITS.entriesPerMessage.min, LIMITS.entriesPerMessage.max), {
     default: LIMITS.entriesPerMessage.max,
-    about:
+    description:
       "The most log entries in one AppendEntries message. With `1`, a follower catches up entry by entry, as in Figure 8 of the Raft paper.",
   }),
   readPolicy: option(oneOf(READ_POLICIES), {
     default: DEFAULT_CLUSTER.readPolicy,
-    about: "Which replicas may answer a read, and what they wait for.",
+    description: "Which replicas may answer a read, and what they wait for.",
   }),
   stalenessBound: option(durationCodec, {
     default: DEFAULT_CLUSTER.stalenessBound,
-    about: "How far behind a replica may be under the `bounded` policy.",
+    description: "How far behind a replica may be under the `bounded` policy.",
   }),
   processingCost: option(durationCodec, {
     default: DEFAULT_CLUSTER.processingCost,
-    about: "The time that a replica needs for a message, and again for each log entry in the message.",
+    description: "The time that a replica needs for a message, and again for each log entry in the message.",
   }),
   scanTime: option(durationCodec, {
     default: ZERO,
-    about: "The time for an exact search of the entire dataset. A shard needs a proportional part of it.",
+    description: "The time for an exact search of the entire dataset. A shard needs a proportional part of it.",
   }),
   visitTime: option(durationCodec, {
     ifOmitted: "`scanTime` / 1,000",
-    about:
+    description:
       "The time for each candidate that an index search visits (`ef` candidates, or `k` if that is larger, in each shard). If you set `scanTime`, an index search never takes longer than an exact search.",
   }),
   queueTimeout: durationOption(LIMITS.queueTimeout, {
     neutral: "0s",
-    about:
+    description:
       'A replica drops a client\'s read or search that has waited this long, without replying. See [Overload](../concepts/overload.md). `"0s"` means never.',
   }),
   queueOrder: option(queueOrder, {
     neutral: "fifo",
-    about: "With `readsLast`, heartbeats, writes and settings overtake clients' waiting reads and searches.",
+    description: "With `readsLast`, heartbeats, writes and settings overtake clients' waiting reads and searches.",
   }),
   fsyncTime: renamedField(
     "diskSync",
     option(durationCodec, {
       default: DEFAULT_CLUSTER.diskSync,
-      about:
+      description:
         "The time that data needs to reach the disk. Entries count towards a quorum, and votes are sent, only after it. A crash loses entries that have not reached the disk.",
     }),
   ),
   restartTime: durationOption(LIMITS.restartTime, {
     default: restartTimeOf({}),
-    about:
+    description:
       "How long a replica needs to restart, including the time to load its index. It applies to `restartAll` and to the [failover drill](drill.md#restart-time), in which a preset can have a longer default. The actions `restart` and `wipe` take effect at once.",
   }),
   predecessorTimeout: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about:
+    description:
       "A newly elected leader refuses writes until its heartbeat to a [silent predecessor](../concepts/primary-backup.md#waiting-for-a-silent-predecessor) has timed out, which takes up to this long.",
   }),
   fetchGrace: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about:
+    description:
       'Followers keep fetching from a silent leader for half the shortest election timeout plus this time. Until then, a newly elected leader refuses writes that need a follower. With `"0s"`, the leader does not wait.',
   }),
   rules: option(rules, {
     type: "[object](#safety-rules)",
     ifOmitted: "standard Raft",
-    about: "Switches individual safety rules on or off.",
+    description: "Switches individual safety rules on or off.",
   }),
   /**
    * With the rule checkQuorum: "interval": the leader counts once in each shortest election timeout who has answered.
@@ -183,39 +183,39 @@ export const clusterShape = {
     option(replica, {
       type: "replica",
       ifOmitted: "none",
-      about:
+      description:
         "The leader of term 1. Without it, the run starts with an election, or with r1 as leader if there is a controller.",
     }),
   ),
   refreshInterval: durationOption(LIMITS.refreshInterval, {
     neutral: "0s",
-    about:
+    description:
       "The time between two [refreshes](../concepts/vector-search.md#refresh). A search sees a write only after the replica's next refresh. With `0s`, it sees the write as soon as it is applied. Not available in leaderless mode.",
   }),
   searchIndex: option(searchIndex, {
     type: "[object](#search-index)",
     ifOmitted: "exact search",
-    about: "An approximate search index.",
+    description: "An approximate search index.",
   }),
   controller: option(controller, {
     type: "[object](#controller)",
     ifOmitted: "none",
-    about: "Lets a controller appoint the leader, instead of elections. Not available in leaderless mode.",
+    description: "Lets a controller appoint the leader, instead of elections. Not available in leaderless mode.",
   }),
   leaderless: option(leaderless, {
     type: "[object](#leaderless-options)",
     ifOmitted: "see below",
-    about: "Options for leaderless mode.",
+    description: "Options for leaderless mode.",
   }),
   metadata: option(metadata, {
     type: "[object](#metadata-options)",
     ifOmitted: "none",
-    about: "Makes leaderless writes depend on an elected leader of the metadata.",
+    description: "Makes leaderless writes depend on an elected leader of the metadata.",
   }),
   regions: option(listCodec(objectCodec({ name: nonEmptyString, replicas: listCodec(replica, 1) })), {
     type: "[list](#regions)",
     ifOmitted: "none",
-    about: "Groups replicas by location.",
+    description: "Groups replicas by location.",
   }),
 };
 

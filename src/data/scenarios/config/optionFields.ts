@@ -20,10 +20,10 @@ import {
   valueAt,
 } from "../validation/scenarioProblem.ts";
 
-/** What an option needs in order to have an effect. `why` completes the warning "has no effect." */
+/** What an option needs in order to have an effect. `reason` completes the warning "has no effect." */
 export interface Precondition {
   readonly isUsed: (config: RunConfig) => boolean;
-  readonly why: string;
+  readonly reason: string;
 }
 
 /** What it means to omit an option. */
@@ -37,10 +37,10 @@ type Omission<Model, Neutral> =
 
 type OptionFacts<Model = unknown, Neutral = unknown> = Omission<Model, Neutral> & {
   /** Markdown for docs/reference/scenario.md. */
-  readonly about: string;
+  readonly description: string;
   /** Markdown for the reference, if the validator does not tell the whole type or range. */
   readonly type?: string;
-  readonly needs?: Precondition;
+  readonly precondition?: Precondition;
 };
 
 /** `zero` and `tooLong` replace the usual error messages for such values. */

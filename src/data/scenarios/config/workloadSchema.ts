@@ -82,28 +82,28 @@ export const workloadShape = {
   dataset: option(dataset, {
     type: "`products`, `colours` or a [file](#your-own-dataset)",
     default: "products",
-    about: "The items that the cluster holds.",
+    description: "The items that the cluster holds.",
   }),
   clients: option(integerWithin(1, 100), {
     default: DEFAULT_WORKLOAD.clients,
-    about: "The number of clients.",
+    description: "The number of clients.",
   }),
   writesPerSecond: option(rate, {
     default: 0,
-    about: "The rate of writes.",
+    description: "The rate of writes.",
   }),
   readsPerSecond: option(rate, {
     default: 0,
-    about:
+    description:
       "The rate of reads of a single item. Read guarantees such as `Linearizability` are tested only if this is above 0.",
   }),
   searchesPerSecond: option(rate, {
     default: 0,
-    about: "The rate of nearest-neighbour searches.",
+    description: "The rate of nearest-neighbour searches.",
   }),
   arrivals: option(oneOf(["even", "poisson"]), {
     default: DEFAULT_WORKLOAD.arrivals,
-    about: "Whether requests arrive at regular or random intervals.",
+    description: "Whether requests arrive at regular or random intervals.",
   }),
   /**
    * How requests rotate over clients: separately for writes, reads and searches ("each"), or in one shared rotation
@@ -113,46 +113,46 @@ export const workloadShape = {
   embedding: option(oneOf(["meaning", "letters", "onlyLetters"]), {
     type: "`meaning`, `letters`",
     default: "meaning",
-    about:
+    description:
       "Embeds product texts by their meaning or by their spelling. With `letters`, the `reembed` action migrates to `meaning`.",
   }),
   ...aliasedField(
     "maxInFlight",
     option(integerInLimit(LIMITS.inFlight), {
       default: DEFAULT_WORKLOAD.maxOpen,
-      about: "The most requests that one client has in flight. It skips further requests.",
+      description: "The most requests that one client has in flight. It skips further requests.",
     }),
   ),
   k: option(integerInLimit(LIMITS.neighbours), {
     default: DEFAULT_WORKLOAD.k,
-    about: "The number of results of a search.",
+    description: "The number of results of a search.",
   }),
   clientTimeout: option(durationCodec, {
     default: DEFAULT_WORKLOAD.clientTimeout,
-    about: "How long a client waits before it gives up.",
+    description: "How long a client waits before it gives up.",
   }),
   retries: option(retries, {
     neutral: 0,
-    about: "Further attempts after a read or search times out. See [Client retries](#client-retries).",
+    description: "Further attempts after a read or search times out. See [Client retries](#client-retries).",
   }),
   retryBackoff,
   retryBudget,
   loadBalancing: option(loadBalancing, {
     default: "nearest",
-    about:
+    description:
       "Which replica gets a read or search, unless the read policy needs the leader. `roundRobin` and `random` skip replicas that refuse connections, but not slow replicas.",
   }),
   ...aliasedField(
     "hedgeAfter",
     option(hedgeAfter, {
       ifOmitted: "[computed](#client-retries)",
-      about:
+      description:
         'How long a client waits before it also sends a read to another replica. `"0s"` disables these hedged reads.',
     }),
   ),
   findLeaderAfter: option(durationCodec, {
     ifOmitted: "[computed](#client-retries)",
-    about:
+    description:
       'How long a client waits for the leader before it asks all replicas who the leader is. With `"0s"`, it tries the next replica after a timeout instead.',
   }),
   /** Whether a client probes for a new leader only when its leader is silent, or whenever a request is overdue. */

@@ -64,167 +64,175 @@ const LEASE_RANGE = {
 // an exported preset has them wherever its controller runs.
 const controllerMembers: Precondition = {
   isUsed: ({ cluster }) => cluster.controller?.members !== undefined || cluster.metadata !== undefined,
-  why: 'It applies only to a controller with "members"',
+  reason: 'It applies only to a controller with "members"',
 };
 const followersInSync: Precondition = {
   isUsed: ({ cluster }) => cluster.mode === "synchronous" || replicasToAcknowledge(cluster) > 1,
-  why: 'Writes wait only for the leader. Use mode "sync", or mode "quorum" with a "writeQuorum" of 2 or more',
+  reason: 'Writes wait only for the leader. Use mode "sync", or mode "quorum" with a "writeQuorum" of 2 or more',
 };
 
 /** Exported files list the options in this sequence, so add new ones at the end. */
 export const controllerShape = {
   pingInterval: durationOption(LIMITS.timing, {
     default: DEFAULT_CONTROLLER.pingInterval,
-    about: "How often each replica contacts the controller.",
+    description: "How often each replica contacts the controller.",
   }),
   failoverAfter: durationOption(LIMITS.controllerTimeout, {
     default: DEFAULT_CONTROLLER.failoverAfter,
-    about: "The silence after which the controller declares a replica down. It must be longer than `pingInterval`.",
+    description:
+      "The silence after which the controller declares a replica down. It must be longer than `pingInterval`.",
   }),
   detectsDisconnect: option(flag, {
     default: DEFAULT_CONTROLLER.detectsDisconnect,
-    about: 'The controller notices a `crash` with `"silent": false` at once, unless the replica holds a lease.',
+    description: 'The controller notices a `crash` with `"silent": false` at once, unless the replica holds a lease.',
   }),
   maxLag: durationOption(LIMITS.controllerTimeout, {
     ifOmitted: "`failoverAfter`",
-    about: "The lag or silence after which the leader asks to remove a follower from the in-sync set.",
+    description: "The lag or silence after which the leader asks to remove a follower from the in-sync set.",
   }),
   minInSync: option(integerWithin(1, 50), {
     type: "integer, 1 to N",
     default: DEFAULT_CONTROLLER.minInSync,
-    needs: followersInSync,
-    about:
+    precondition: followersInSync,
+    description:
       "The smallest in-sync set that may acknowledge writes. It is capped at 1 in `async` mode and at W in `quorum` mode.",
   }),
   dropFollowerAfter: durationOption(LIMITS.delay, {
     neutral: "0s",
-    needs: followersInSync,
-    about:
+    precondition: followersInSync,
+    description:
       'The silence after which the leader [stops waiting for a follower](../concepts/primary-backup.md#dropping-a-silent-follower) without the controller\'s consent, if `minInSync` replicas remain. This can lose acknowledged writes. Must be longer than `heartbeatInterval`. `"0s"` means never.',
   }),
   uncleanElection: option(flag, {
     ifOmitted: "`true` only for `async` or W = 1",
-    about:
+    description:
       "Lets the controller appoint a replica outside the in-sync set once the whole set is down. This can lose acknowledged writes.",
   }),
   maxFailoverLag: option(integerInLimit(LIMITS.maxFailoverLag), {
     ifOmitted: "unlimited",
-    needs: {
+    precondition: {
       isUsed: ({ cluster }) => allowsUncleanElection(cluster),
-      why: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
+      reason: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
     },
-    about: "An unclean election skips replicas that lack more log entries than this, as of the leader's last ping.",
+    description:
+      "An unclean election skips replicas that lack more log entries than this, as of the leader's last ping.",
   }),
   lease: durationOption(LEASE_RANGE, {
     ifOmitted: "none",
-    about:
+    description:
       "The leader steps down this long after sending its last answered ping. It must be longer than `pingInterval`, and should be shorter than `failoverAfter`.",
   }),
   demoteAfter: durationOption(LIMITS.delay, {
     default: DEFAULT_CONTROLLER.demoteAfter,
-    about: "How long a deposed leader ignores the news of its successor.",
+    description: "How long a deposed leader ignores the news of its successor.",
   }),
   region: option(nonEmptyString, {
     ifOmitted: "none",
-    about:
+    description:
       "The [region](#regions) that holds the controller, or the zone in a sharded cluster. Without it, the controller's links have the network's default quality. It cannot be combined with `members`.",
   }),
   members: option(members, {
     type: "`separate`, `shared`, or a list of 1 to 9 places",
     neutral: "separate",
-    about:
+    description:
       "Where the [controller's members](../concepts/primary-backup.md#a-controller-with-members) run. `shared` puts one on each data machine.",
   }),
   firstMember: option(machine, {
     type: "replica, or machine with shards",
     ifOmitted: "the first member",
-    needs: controllerMembers,
-    about: "The data machine whose member leads the controller at the start.",
+    precondition: controllerMembers,
+    description: "The data machine whose member leads the controller at the start.",
   }),
   oddMembers: option(flag, {
     neutral: false,
-    about: "With `shared` and an even number of members, one machine goes without a member.",
+    description: "With `shared` and an even number of members, one machine goes without a member.",
   }),
   minMembers: option(integerWithin(1, MAX_LISTED_MEMBERS), {
     neutral: 1,
-    about: "With `shared` and without shards, further members run on their own machines, up to this total.",
+    description: "With `shared` and without shards, further members run on their own machines, up to this total.",
   }),
   leaderTimeout: durationOption(LIMITS.delay, {
     ifOmitted: "`failoverAfter`",
-    about: "How long the members take to notice that the leading member is silent.",
+    description: "How long the members take to notice that the leading member is silent.",
   }),
   electionTime: durationOption(LIMITS.delay, {
     ifOmitted: "`pingInterval`",
-    about: "How long the members then take to elect another.",
+    description: "How long the members then take to elect another.",
   }),
   keepsTimers: option(flag, {
     neutral: false,
-    about: "That election does not restart the replicas' `failoverAfter` timeouts.",
+    description: "That election does not restart the replicas' `failoverAfter` timeouts.",
   }),
   promotionTime: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about: "How long a newly appointed leader refuses writes.",
+    description: "How long a newly appointed leader refuses writes.",
   }),
   silenceFrom: option(oneOf(["lastPing", "missedPing"]), {
     neutral: "lastPing",
-    about:
+    description:
       "With `missedPing`, `failoverAfter` counts from the first ping that does not arrive, which adds one `pingInterval`.",
   }),
   inSyncChanges: option(oneOf(["atOnce", "nextLoop"]), {
     neutral: "atOnce",
-    about: "With `nextLoop`, the leader asks to change the in-sync set only once in each `pingInterval`.",
+    description: "With `nextLoop`, the leader asks to change the in-sync set only once in each `pingInterval`.",
   }),
   handover: option(oneOf(["coordinated", "forced"]), {
     neutral: "coordinated",
-    needs: {
+    precondition: {
       isUsed: ({ cluster }) => allowsUncleanElection(cluster),
-      why: "It applies only where unclean elections are allowed",
+      reason: "It applies only where unclean elections are allowed",
     },
-    about:
+    description:
       "With `forced`, a leadership transfer promotes the successor without stopping the leader, and can lose writes. It applies only if unclean elections are allowed.",
   }),
   failsafe: option(flag, {
     neutral: false,
-    needs: { isUsed: ({ cluster }) => cluster.controller?.lease !== undefined, why: 'It applies only with a "lease"' },
-    about: "A leader that cannot renew its `lease` keeps leading while every other replica answers it.",
+    precondition: {
+      isUsed: ({ cluster }) => cluster.controller?.lease !== undefined,
+      reason: 'It applies only with a "lease"',
+    },
+    description: "A leader that cannot renew its `lease` keeps leading while every other replica answers it.",
   }),
   minFollowers: option(integerWithin(0, MAX_REPLICAS - 1), {
     type: "integer, 0 to N − 1",
     neutral: 0,
-    about: "The leader refuses writes unless this many followers have answered within `followerTimeout`.",
+    description: "The leader refuses writes unless this many followers have answered within `followerTimeout`.",
   }),
   followerTimeout: durationOption(LIMITS.controllerTimeout, {
     ifOmitted: "`failoverAfter`",
-    needs: { isUsed: ({ cluster }) => minFollowersOf(cluster) > 0, why: 'It applies only with "minFollowers"' },
-    about: "The silence after which a follower no longer counts towards `minFollowers`.",
+    precondition: {
+      isUsed: ({ cluster }) => minFollowersOf(cluster) > 0,
+      reason: 'It applies only with "minFollowers"',
+    },
+    description: "The silence after which a follower no longer counts towards `minFollowers`.",
   }),
   client: option(oneOf(["following", "sticky"]), {
     neutral: "following",
-    about:
+    description:
       "A `sticky` client looks for another leader only when its leader refuses it, and reconnects at growing intervals of up to 5 s.",
   }),
   announcesDown: option(flag, {
     neutral: false,
-    about:
+    description:
       "Replies name the replicas that the controller has declared down. Clients then avoid those replicas, unless only the leader may answer or the others fail too. Presets and the drill turn it on.",
   }),
   rejoinTime: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about:
+    description:
       "A replica that was declared down for its silence gets neither news nor entries until this long after its return, and answers from its old state. A restart of the replica or an election among the members skips this wait, but the replica always needs the controller to return.",
   }),
   trustsOwnCopy: option(flag, {
     neutral: false,
-    about:
+    description:
       "In synchronous mode, a replica that has restarted or been deposed serves reads until the controller tells it that it is out of sync.",
   }),
   electsOnStart: option(flag, {
     neutral: false,
-    about: "If a majority of the members has restarted, they elect without waiting for `leaderTimeout`.",
+    description: "If a majority of the members has restarted, they elect without waiting for `leaderTimeout`.",
   }),
   survivorDecides: option(flag, {
     neutral: false,
-    about:
+    description:
       "If the controller has exactly two members, one decides without the other, and `rejoinTime` applies to every replica that returns. If they are separated, the member that more clients reach decides, or else the one on the higher machine.",
   }),
 } satisfies OptionsFor<ControllerConfig>;

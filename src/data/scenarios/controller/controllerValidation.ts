@@ -60,20 +60,24 @@ function listPlaceNames({ cluster, shards }: ScenarioFile): readonly string[] {
   return (sites ?? []).map(({ name }) => name);
 }
 
-function describeMachines(file: ScenarioFile): { isMachine(name: string): boolean; machines: string; place: string } {
+function describeMachines(file: ScenarioFile): {
+  isMachine(name: string): boolean;
+  machines: string;
+  siteNoun: string;
+} {
   const { shards } = file;
   const count = shards === undefined ? replicaCountOf(file) : buildShardsConfig(shards).machines;
   const [prefix, noun, siteNoun] = shards === undefined ? ["r", "replicas", "regions"] : ["m", "machines", "zones"];
   const isMachine = (name: string): boolean =>
     MACHINE_NAME.test(name) && name.startsWith(prefix) && Number(name.slice(1)) <= count;
-  return { isMachine, machines: `one of the ${noun} ${prefix}1 to ${prefix}${count}`, place: siteNoun };
+  return { isMachine, machines: `one of the ${noun} ${prefix}1 to ${prefix}${count}`, siteNoun };
 }
 
 function checkMembers(file: ScenarioFile, { members = "separate", firstMember, region }: ControllerFile): Problem {
   if (members === "separate") return undefined;
   if (region !== undefined)
     return problemAt([...PATH, "region"], `places a separate controller. Remove it, or list "${region}" in "members".`);
-  const { isMachine, machines, place } = describeMachines(file);
+  const { isMachine, machines, siteNoun } = describeMachines(file);
   if (firstMember !== undefined && !isMachine(firstMember))
     return problemAt([...PATH, "firstMember"], `must be ${machines}`, firstMember);
   if (members === "shared") return undefined;
@@ -82,10 +86,10 @@ function checkMembers(file: ScenarioFile, { members = "separate", firstMember, r
   if (members.includes("separate") && listPlaceNames(file).includes("separate"))
     return problemAt(
       [...PATH, "members"],
-      `uses "separate" for a machine in none of the ${place}, but one of them has that name. Rename it.`,
+      `uses "separate" for a machine in none of the ${siteNoun}, but one of them has that name. Rename it.`,
     );
   const zones = listPlaceNames(file).filter((name) => !MACHINE_NAME.test(name));
-  const expected = `${machines}${zones.length === 0 ? "" : `, one of the ${place} ${zones.join(", ")},`} or "separate"`;
+  const expected = `${machines}${zones.length === 0 ? "" : `, one of the ${siteNoun} ${zones.join(", ")},`} or "separate"`;
   return findFirstProblem(members, (name, index) => {
     const path = [...PATH, "members", index];
     if (!isMachine(name))

@@ -1,6 +1,6 @@
 /** Expands `cluster.settings`, which has a database's settings under their own names, into ordinary options. */
 
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { formatList } from "../../../base/formatText.ts";
 import { DEFAULT_SHARDS } from "../../../model/protocol/shards/shards.ts";
 import type { Preset } from "../../databases/presets.ts";
@@ -33,9 +33,9 @@ export interface ExpandedSettings {
   /** The scenario with ordinary options in place of `cluster.settings`. It still names its preset. */
   readonly file: ScenarioFile;
   /** The settings as the scenario has them, under their usual names, with the others of their groups. */
-  readonly given: SettingValues;
+  readonly explicitValues: SettingValues;
   /** The values in effect, after the database's corrections, for each group that no ordinary option interferes with. */
-  readonly entered: SettingValues;
+  readonly effectiveValues: SettingValues;
   readonly warnings: readonly string[];
   /** If there is a problem, the other fields are incomplete. */
   readonly problem?: ScenarioProblem;
@@ -48,7 +48,7 @@ function settingProblem(name: string, message: string, value?: unknown): { reado
 function parseSettings(
   file: ScenarioFile,
   preset: Preset | undefined,
-): Pick<ExpandedSettings, "given"> | { readonly problem: ScenarioProblem } {
+): Pick<ExpandedSettings, "explicitValues"> | { readonly problem: ScenarioProblem } {
   const explicitValues: Record<string, SettingValue> = {};
   for (const [name, value] of Object.entries(file.cluster?.settings ?? {})) {
     if (preset === undefined && file.cluster?.preset !== undefined)
@@ -65,7 +65,7 @@ function parseSettings(
     if ("problem" in parsed) return settingProblem(name, parsed.problem, value);
     explicitValues[row.name] = parsed.value;
   }
-  return { given: explicitValues };
+  return { explicitValues };
 }
 
 function buildMappedConfig(sourceFile: ScenarioFile): MappedConfig {
@@ -80,7 +80,7 @@ function completeValues(group: SettingGroup, config: MappedConfig, explicitValue
   return Object.fromEntries(
     listRows(group).map((row) => [
       row.name,
-      present(explicitValues[row.name] ?? current[row.name] ?? row.default, row.name),
+      assertDefined(explicitValues[row.name] ?? current[row.name] ?? row.default, row.name),
     ]),
   );
 }
@@ -92,11 +92,11 @@ function addOption(file: ScenarioFile, [path, value]: readonly [string, unknown]
 }
 
 function expandGroup(previous: ExpandedSettings, group: SettingGroup): ExpandedSettings {
-  const names = Object.keys(group.settings).filter((name) => name in previous.given);
+  const names = Object.keys(group.settings).filter((name) => name in previous.explicitValues);
   const lastName = names.at(-1);
   if (lastName === undefined || previous.problem !== undefined) return previous;
   const config = buildMappedConfig(previous.file);
-  const target = completeValues(group, config, previous.given);
+  const target = completeValues(group, config, previous.explicitValues);
   // A correction could not change an ordinary option. Such a cluster gets the warning for ordinary options instead.
   const isMixed = listRows(group).some(({ options }) =>
     options.some((path) => readOption(previous.file, path) !== undefined),
@@ -124,16 +124,16 @@ function expandGroup(previous: ExpandedSettings, group: SettingGroup): ExpandedS
   ].flat();
   return {
     ...previous,
-    given: isMixed ? previous.given : { ...previous.given, ...target },
+    explicitValues: isMixed ? previous.explicitValues : { ...previous.explicitValues, ...target },
     file,
-    entered: isMixed ? previous.entered : { ...previous.entered, ...values },
+    effectiveValues: isMixed ? previous.effectiveValues : { ...previous.effectiveValues, ...values },
     warnings: [...previous.warnings, ...warnings],
   };
 }
 
 function expandNodes(previous: ExpandedSettings, preset: Preset, value: unknown): ExpandedSettings {
   if (value === undefined || previous.problem !== undefined) return previous;
-  const placement = placeOnNodes(previous.file, preset, value, previous.given);
+  const placement = placeOnNodes(previous.file, preset, value, previous.explicitValues);
   return {
     ...previous,
     ...("problem" in placement ? settingProblem(NODES.name, placement.problem, value) : placement),
@@ -146,7 +146,7 @@ function checkFixed(expansion: ExpandedSettings, preset: Preset, settings: objec
   for (const [name, value] of Object.entries(settings)) {
     const fixedSetting = findFixed(preset.database.settings, name);
     if (fixedSetting === undefined) continue;
-    const isApplicable = fixedSetting.when?.(buildMappedConfig(expansion.file)) ?? true;
+    const isApplicable = fixedSetting.appliesIf?.(buildMappedConfig(expansion.file)) ?? true;
     const assumedValue = fixedSetting.valueIn?.(buildMappedConfig(expansion.file)) ?? fixedSetting.value;
     if (isApplicable && hasFixedValue({ ...fixedSetting, value: assumedValue }, value)) continue;
     const assumption = isApplicable ? ` The results then assume ${name}=${assumedValue}.` : "";
@@ -162,8 +162,8 @@ function setsSize(group: SettingGroup): boolean {
 export function expandSettings(sourceFile: ScenarioFile): ExpandedSettings {
   const empty: ExpandedSettings = {
     file: withOption(sourceFile, "cluster.settings", undefined),
-    given: {},
-    entered: {},
+    explicitValues: {},
+    effectiveValues: {},
     warnings: [],
   };
   if (sourceFile.cluster?.settings === undefined) return empty;

@@ -10,14 +10,14 @@ import {
   type SettingRow,
   type SettingValues,
 } from "../../databases/settings/settingTable.ts";
-import { wholeNumber } from "../../databases/settings/settingValues.ts";
+import { integerWithUnit } from "../../databases/settings/settingValues.ts";
 import { readOption, withOption } from "../config/optionPaths.ts";
 import type { ScenarioFile } from "../schema.ts";
 
 export const NODES: SettingRow = {
   name: "nodes",
-  about: "Servers or pods that can store data.",
-  format: wholeNumber("count", { min: 1, simulatedMax: MAX_REPLICAS }),
+  description: "Servers or pods that can store data.",
+  format: integerWithUnit("count", { min: 1, simulatedMax: MAX_REPLICAS }),
   options: [],
 };
 

@@ -10,7 +10,7 @@ import {
   electionTimeoutOf,
   leaderlessConfigOf,
   replicasToAcknowledge,
-  waitsForR,
+  usesReadQuorum,
 } from "../../../model/protocol/config/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/config/features.ts";
 import { withoutOverloadOptions } from "../../../model/protocol/overload/overload.ts";
@@ -107,7 +107,7 @@ function fingerprint(cluster: ClusterConfig, ignoredPaths: readonly string[]): s
     refreshInterval,
     changeCounts: electsLeader(cluster) && changeCounts === "committed" ? changeCounts : undefined,
     writeQuorum: replicasToAcknowledge(cluster),
-    readQuorum: waitsForR(cluster) ? readQuorum : undefined,
+    readQuorum: usesReadQuorum(cluster) ? readQuorum : undefined,
     readPolicy: effectiveReadPolicy(cluster),
     electionTimeout: electionTimeoutOf(cluster),
     heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,

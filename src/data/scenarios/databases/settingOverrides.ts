@@ -53,9 +53,9 @@ export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string
     ...(flags.has("cluster.preset") ? Object.keys(selectedBy) : []),
   ];
   // A setting that depends on a displaced one keeps its value, even if the scenario only implies that value.
-  const { given } = expandSettings(file);
+  const { explicitValues } = expandSettings(file);
   const impliedSettings = database.settings.groups
-    .flatMap((group) => Object.entries(spellValues(group, given)))
+    .flatMap((group) => Object.entries(spellValues(group, explicitValues)))
     .filter(([name]) => displacedRows.some((row) => row.name === rowOf(name)?.dependsOn))
     .filter(([name]) => fileRows.every((row) => row.name !== name));
   const keptSettings = [...impliedSettings, ...fileSettings].filter(([name]) => {

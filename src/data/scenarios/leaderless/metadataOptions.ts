@@ -9,34 +9,34 @@ import { flag, integerWithin } from "../parsing/validators.ts";
 export const metadataShape = {
   enabled: option(flag, {
     default: true,
-    about: "`false` turns off the metadata of a preset.",
+    description: "`false` turns off the metadata of a preset.",
   }),
   leaderTimeout: durationOption(LIMITS.delay, {
     default: DEFAULT_METADATA.leaderTimeout,
-    about: "The time until the others notice that the leader is gone, even after a crash.",
+    description: "The time until the others notice that the leader is gone, even after a crash.",
   }),
   electionTime: durationOption(LIMITS.delay, {
     default: DEFAULT_METADATA.electionTime,
-    about: "The time from then until another node leads.",
+    description: "The time from then until another node leads.",
   }),
   firstMember: option(machine, {
     type: "replica, or machine with shards",
     ifOmitted: "the first one",
-    about: "The node that leads at the start.",
+    description: "The node that leads at the start.",
   }),
   excludeAfter: durationOption(LIMITS.delay, {
     neutral: "0s",
-    about:
+    description:
       "A node that has been unreachable for this long gets no writes, and W and R shrink to match. Zero means never.",
   }),
   voters: option(integerWithin(1, MAX_REPLICAS), {
     ifOmitted: "every node",
-    about:
+    description:
       "The most nodes that vote and can lead, counted from `firstMember`. If you remove a voter from the cluster, another node gets its vote.",
   }),
   neededToStart: option(flag, {
     neutral: false,
-    about: "A node that starts while it cannot reach the leader fails reads and searches until it can.",
+    description: "A node that starts while it cannot reach the leader fails reads and searches until it can.",
   }),
 } satisfies OptionsFor<MetadataConfig & { readonly enabled: boolean }>;
 

@@ -1,7 +1,7 @@
 /** Builds the runs of a class exercise. Each is the lesson's run plus one student's button press. */
 
 import { capitalize } from "../../../base/formatText.ts";
-import { after, later, type Micros, micros, millis, toSeconds } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, millis, toSeconds } from "../../../base/units.ts";
 import type { ExerciseSampling } from "../../../model/protocol/lessons/classExercise.ts";
 import type { Scene, SceneExercise } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
@@ -35,7 +35,7 @@ export function toMeasurementPlan({ measures, from, steps }: ScheduledExercise):
 }
 
 function timeOfStep({ from }: ScheduledExercise, step: number): Micros {
-  return after(from, micros(step * STEP));
+  return addTime(from, micros(step * STEP));
 }
 
 export function inputsWithPress(exercise: ScheduledExercise, press: ExercisePress): RunInputs {
@@ -76,7 +76,7 @@ export function buildPressReplay(
   const names = provided.map(({ name }) => `{${name}}`);
   const scenes: readonly Scene[] = [
     // One microsecond after the press, so that the picture shows it.
-    { ...playback, at: after(at, micros(1)), say: `What if: ${describePress(exercise, press)}.` },
+    { ...playback, at: addTime(at, micros(1)), say: `What if: ${describePress(exercise, press)}.` },
     {
       ...playback,
       at: end,
@@ -84,5 +84,5 @@ export function buildPressReplay(
       provided,
     },
   ];
-  return { inputs: inputsWithPress(exercise, press), scenes, until: later(endTime, end), at };
+  return { inputs: inputsWithPress(exercise, press), scenes, until: maxTime(endTime, end), at };
 }

@@ -1,5 +1,5 @@
 /** Lets the user test a wrong guess, by replaying the lesson's run with a change at the time of the question. */
-import { after, later, type Micros, micros, toSeconds } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, toSeconds } from "../../../base/units.ts";
 import type { GuessTrial, Scene } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { withButtonPressed } from "./lessonButtons.ts";
@@ -40,12 +40,12 @@ export function buildGuessTrialRun(
   const shownDiagram = ask.measure.of === "writeTime" ? "messages" : picture;
   const scenes: readonly Scene[] = [
     // One microsecond after the change, so that the picture shows it.
-    { ...playback, picture, at: after(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
+    { ...playback, picture, at: addTime(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
     { ...playback, picture: shownDiagram, at: end, say: trial.after, provided: trial.provided },
   ];
   return {
     inputs: withButtonPressed(inputs, trial.actions, at),
     scenes,
-    until: typeof end === "number" ? later(until, end) : until,
+    until: typeof end === "number" ? maxTime(until, end) : until,
   };
 }

@@ -16,7 +16,7 @@ import { listCombinations, substituteWhatIfValues } from "./whatIfCombinations.t
 function compileActions(actions: FileActions, config: RunConfig, endTime: Micros): CommandsResult {
   const parsedActions = parseActions(actions);
   const resolvedActions = config.shards === undefined ? defaultToProcessCrashes(parsedActions) : parsedActions;
-  return actionsToCommands(resolvedActions, config, { until: endTime, inclusive: true, leavesOut: false });
+  return actionsToCommands(resolvedActions, config, { until: endTime, inclusive: true, omitsImpossible: false });
 }
 
 /** Lists the actions of every button and every what-if combination, each with its path in the file. */

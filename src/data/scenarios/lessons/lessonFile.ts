@@ -1,5 +1,5 @@
 /** Converts between a lesson and its scenario file. */
-import { between, type Micros, seconds, ZERO } from "../../../base/units.ts";
+import { type Micros, seconds, timeBetween, ZERO } from "../../../base/units.ts";
 import type { LessonMetadata, Scene } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { serializeDuration } from "../../formats/duration.ts";
@@ -15,7 +15,7 @@ const LEAD_IN = seconds(2);
 /** The description and the scenes that make a run a lesson. */
 export interface LessonDefinition {
   readonly title: string;
-  readonly facts: LessonMetadata;
+  readonly metadata: LessonMetadata;
   readonly scenes: readonly Scene[];
   /** When the run ends. Events that scenes wait for must happen before this. */
   readonly until: Micros;
@@ -24,7 +24,12 @@ export interface LessonDefinition {
 /** The lesson of a checked file; undefined when the description or the scenes are missing. */
 export function decodeLesson({ title = "", lesson, scenes, ...file }: ScenarioFile): LessonDefinition | undefined {
   if (lesson === undefined || scenes === undefined) return undefined;
-  return { title, facts: lessonForm.read(lesson), scenes: scenes.map(sceneCodec.read), until: scenarioEndTime(file) };
+  return {
+    title,
+    metadata: lessonForm.read(lesson),
+    scenes: scenes.map(sceneCodec.read),
+    until: scenarioEndTime(file),
+  };
 }
 
 function withMachineHighlight<Part extends { readonly look?: string | undefined }>(part: Part): Part {
@@ -43,13 +48,13 @@ function withMachineNames(file: SceneFile): SceneFile {
 
 /** Returns the options that turn a run's scenario file into a lesson. */
 export function encodeLesson(
-  { title, facts, scenes, until }: LessonDefinition,
+  { title, metadata, scenes, until }: LessonDefinition,
   hasShards = false,
 ): Partial<ScenarioFile> {
   const files = scenes.map(sceneCodec.write);
   return {
     ...(title === "" ? {} : { title }),
-    lesson: lessonForm.write(facts),
+    lesson: lessonForm.write(metadata),
     scenes: hasShards ? files.map(withMachineNames) : files,
     until: serializeDuration(until),
   };
@@ -58,7 +63,7 @@ export function encodeLesson(
 /** The app opens a lesson shortly before its first scene. */
 export function lessonStartTime({ scenes }: Pick<LessonDefinition, "scenes">): Micros {
   const firstTime = scenes[0]?.at;
-  return typeof firstTime === "number" && firstTime > LEAD_IN ? between(LEAD_IN, firstTime) : ZERO;
+  return typeof firstTime === "number" && firstTime > LEAD_IN ? timeBetween(LEAD_IN, firstTime) : ZERO;
 }
 
 /** The scenario file of a lesson. No command is marked as script: opening the file makes all commands the script. */

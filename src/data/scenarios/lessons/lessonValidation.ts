@@ -16,7 +16,7 @@ import {
 } from "../validation/scenarioProblem.ts";
 import { validateRingPicture } from "./ringPictureValidation.ts";
 import { findSceneFeatureProblem } from "./sceneFeatures.ts";
-import type { AskFile, MeasureFile, ReasonFile, SceneFile } from "./sceneSchema.ts";
+import type { MeasureFile, QuestionFile, ReasonFile, SceneFile } from "./sceneSchema.ts";
 import { validateWhatIf } from "./whatIfValidation.ts";
 
 type Problem = ScenarioProblem | undefined;
@@ -46,7 +46,7 @@ function measureProblem(member: MemberProblem, path: JsonPath, measure: MeasureF
   return findFirstProblem(measure.clients ?? [], (name, index) => member([...path, "clients", index], name));
 }
 
-function answerProblem(member: MemberProblem, path: JsonPath, question: AskFile): Problem {
+function answerProblem(member: MemberProblem, path: JsonPath, question: QuestionFile): Problem {
   const temptingPath = [...path, "tempting"];
   const measurePath = [...path, "measure", "of"];
   if (question.kind === "choose" && question.tempting > question.choices.length) {
@@ -95,7 +95,7 @@ function buttonProblemAt(actionProblem: ActionProblem, path: JsonPath, actions: 
   });
 }
 
-function guessProblem(member: MemberProblem, path: JsonPath, question: AskFile, { guess }: ReasonFile): Problem {
+function guessProblem(member: MemberProblem, path: JsonPath, question: QuestionFile, { guess }: ReasonFile): Problem {
   if (guess === undefined) return undefined;
   const isNamed = typeof guess === "string";
   if (question.kind === "pick" && isNamed) return guess === "nobody" ? undefined : member(path, guess);
@@ -154,7 +154,7 @@ function trialProblem(action: ActionProblem, path: JsonPath, trial: ReasonFile["
   );
 }
 
-function askProblem(member: MemberProblem, action: ActionProblem, path: JsonPath, question: AskFile): Problem {
+function askProblem(member: MemberProblem, action: ActionProblem, path: JsonPath, question: QuestionFile): Problem {
   if (Object.hasOwn(question.provided ?? {}, "answer")) {
     return problemAt(
       [...path, "provided", "answer"],

@@ -26,9 +26,9 @@ import { isInRange } from "./lessonAnswers.ts";
 interface QuestionTemplate {
   readonly measure: Measure;
   readonly name: string;
-  readonly words: string;
+  readonly text: string;
   /** The sentence that follows the answer, with `{answer}` for its value. */
-  readonly after: string;
+  readonly answerText: string;
   /** The unit of the answer; empty when the answer is not a number. */
   readonly unit: string;
 }
@@ -40,57 +40,57 @@ const general: readonly QuestionTemplate[] = [
   {
     measure: { of: "leader" },
     name: "The next leader",
-    words: "Which replica leads next?",
-    after: "It is {answer}.",
+    text: "Which replica leads next?",
+    answerText: "It is {answer}.",
     unit: "",
   },
   {
     measure: { of: "copies" },
     name: "Replicas that have the next write",
-    words: "A write is acknowledged. How many replicas have it?",
-    after: "Replicas that have it: {answer}.",
+    text: "A write is acknowledged. How many replicas have it?",
+    answerText: "Replicas that have it: {answer}.",
     unit: "replicas",
   },
   {
     measure: { of: "writeTime" },
     name: "Write latency",
-    words: "How long does a client wait until its write is acknowledged?",
-    after: "Write latency: {answer}.",
+    text: "How long does a client wait until its write is acknowledged?",
+    answerText: "Write latency: {answer}.",
     unit: "ms",
   },
   {
     measure: { of: "saved" },
     name: "Acknowledged writes",
-    words: "How many writes are acknowledged by then?",
-    after: "Acknowledged writes: {answer}.",
+    text: "How many writes are acknowledged by then?",
+    answerText: "Acknowledged writes: {answer}.",
     unit: "writes",
   },
   {
     measure: { of: "served" },
     name: "Clients that can write",
-    words: "How many clients get a write acknowledged?",
-    after: "Clients with an acknowledged write: {answer}.",
+    text: "How many clients get a write acknowledged?",
+    answerText: "Clients with an acknowledged write: {answer}.",
     unit: "clients",
   },
   {
     measure: { of: "lost" },
     name: "Acknowledged writes that are lost",
-    words: "How many acknowledged writes are lost?",
-    after: "Lost writes: {answer}.",
+    text: "How many acknowledged writes are lost?",
+    answerText: "Lost writes: {answer}.",
     unit: "writes",
   },
   {
     measure: { of: "kept" },
     name: "Acknowledged writes that remain",
-    words: "How many acknowledged writes remain?",
-    after: "Writes that remain: {answer}.",
+    text: "How many acknowledged writes remain?",
+    answerText: "Writes that remain: {answer}.",
     unit: "writes",
   },
   {
     measure: { of: "downAtSave" },
     name: "Replicas down at the last acknowledged write",
-    words: "How many replicas can be down while writes still succeed?",
-    after: "Replicas that were down at the last acknowledged write: {answer}.",
+    text: "How many replicas can be down while writes still succeed?",
+    answerText: "Replicas that were down at the last acknowledged write: {answer}.",
     unit: "replicas",
   },
 ];
@@ -102,15 +102,15 @@ function leaderlessReplicaQuestions(replica: ReplicaId): readonly QuestionTempla
     {
       measure: { of: "lag", replica },
       name: `Longest lag of ${name}`,
-      words: `How far does ${name} fall behind the other replicas?`,
-      after: `The longest lag of ${name}: {answer}.`,
+      text: `How far does ${name} fall behind the other replicas?`,
+      answerText: `The longest lag of ${name}: {answer}.`,
       unit: "s",
     },
     {
       measure: { of: "queue", replica },
       name: `Items missing from ${name}`,
-      words: `At worst, how many items is ${name} missing?`,
-      after: `Items missing from ${name}: {answer}.`,
+      text: `At worst, how many items is ${name} missing?`,
+      answerText: `Items missing from ${name}: {answer}.`,
       unit: "items",
     },
   ];
@@ -122,15 +122,15 @@ function followerQuestions(replica: ReplicaId): readonly QuestionTemplate[] {
     {
       measure: { of: "lag", replica },
       name: `Longest lag of ${name}`,
-      words: `How far does ${name} fall behind the leader?`,
-      after: `The longest lag of ${name}: {answer}.`,
+      text: `How far does ${name} fall behind the leader?`,
+      answerText: `The longest lag of ${name}: {answer}.`,
       unit: "s",
     },
     {
       measure: { of: "queue", replica },
       name: `Entries queued for ${name}`,
-      words: `At worst, how many entries are queued for ${name}?`,
-      after: `Entries queued for ${name}: {answer}.`,
+      text: `At worst, how many entries are queued for ${name}?`,
+      answerText: `Entries queued for ${name}: {answer}.`,
       unit: "entries",
     },
   ];
@@ -142,29 +142,29 @@ function clientQuestions(client: ClientId): readonly QuestionTemplate[] {
     {
       measure: { of: "wrongAnswers", client },
       name: `Stale answers for ${name}`,
-      words: `How many searches by ${name} get a stale answer?`,
-      after: `Stale answers for ${name}: {answer}.`,
+      text: `How many searches by ${name} get a stale answer?`,
+      answerText: `Stale answers for ${name}: {answer}.`,
       unit: "searches",
     },
     {
       measure: { of: "emptyAnswers", client },
       name: `Empty answers for ${name}`,
-      words: `How many searches by ${name} find nothing?`,
-      after: `Empty answers for ${name}: {answer}.`,
+      text: `How many searches by ${name} find nothing?`,
+      answerText: `Empty answers for ${name}: {answer}.`,
       unit: "searches",
     },
     {
       measure: { of: "unanswered", client },
       name: `Unanswered searches by ${name}`,
-      words: `How many searches by ${name} get no answer?`,
-      after: `Unanswered searches by ${name}: {answer}.`,
+      text: `How many searches by ${name} get no answer?`,
+      answerText: `Unanswered searches by ${name}: {answer}.`,
       unit: "searches",
     },
     {
       measure: { of: "answers", client },
       name: `Answered searches by ${name}`,
-      words: `How many searches by ${name} are answered?`,
-      after: `Answered searches by ${name}: {answer}.`,
+      text: `How many searches by ${name} are answered?`,
+      answerText: `Answered searches by ${name}: {answer}.`,
       unit: "searches",
     },
   ];
@@ -173,21 +173,21 @@ function clientQuestions(client: ClientId): readonly QuestionTemplate[] {
 const DISAGREEMENT_QUESTION: QuestionTemplate = {
   measure: { of: "differingAnswers", clients: [clientId(1), clientId(2)] },
   name: "Different answers for c1 and c2",
-  words: "For how many queries do c1 and c2 get different results?",
-  after: "Queries with different results: {answer}.",
+  text: "For how many queries do c1 and c2 get different results?",
+  answerText: "Queries with different results: {answer}.",
   unit: "searches",
 };
 
 interface TemplateSet {
-  readonly ofAll: readonly QuestionTemplate[];
-  readonly ofReplica: (replica: ReplicaId) => readonly QuestionTemplate[];
+  readonly forCluster: readonly QuestionTemplate[];
+  readonly forReplica: (replica: ReplicaId) => readonly QuestionTemplate[];
 }
 
 const TEMPLATES: Readonly<Record<ClusterKind, TemplateSet>> = {
-  led: { ofAll: general, ofReplica: followerQuestions },
+  led: { forCluster: general, forReplica: followerQuestions },
   leaderless: {
-    ofAll: general.filter(({ measure }) => measure.of !== "leader"),
-    ofReplica: leaderlessReplicaQuestions,
+    forCluster: general.filter(({ measure }) => measure.of !== "leader"),
+    forReplica: leaderlessReplicaQuestions,
   },
 };
 
@@ -195,9 +195,9 @@ const TEMPLATES: Readonly<Record<ClusterKind, TemplateSet>> = {
 export function listQuestionTemplates({ cluster, workload }: RunConfig): readonly QuestionTemplate[] {
   const replicas = replicaIds(Math.min(cluster.replicaCount, MAX_OFFERED_MEMBERS));
   const clients = clientIds(Math.min(workload.clients, MAX_OFFERED_MEMBERS));
-  const { ofAll, ofReplica } = TEMPLATES[kindOfCluster(cluster)];
+  const { forCluster, forReplica } = TEMPLATES[kindOfCluster(cluster)];
   const pairQuestions = clients.length > 1 ? [DISAGREEMENT_QUESTION] : [];
-  return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(clientQuestions), ...pairQuestions];
+  return [...forCluster, ...replicas.flatMap(forReplica), ...clients.flatMap(clientQuestions), ...pairQuestions];
 }
 
 function memberOf(measure: Measure): Address | undefined {
@@ -322,16 +322,16 @@ export function suggestedAnswerKind(kind: AnswerKind["kind"], unit: string, valu
 
 /** A first version of a lesson's question, which the author can change. The answer is shown at `until`. */
 export function suggestedQuestion({ askable, answer }: AnsweredQuestion, until: SceneTime): SceneQuestion {
-  const { measure, words, after, unit } = askable;
+  const { measure, text, answerText, unit } = askable;
   const [kind = "choose"] = answerKindsOf(measure);
   return {
     ...suggestedAnswerKind(kind, unit, answer.value),
-    words,
+    words: text,
     hint: "",
     measure,
     because: "",
     until,
-    after,
+    after: answerText,
     provided: [],
     again: undefined,
   };

@@ -391,6 +391,6 @@ export const lessonCodec = objectCodec({
 });
 
 export type SceneFile = z.output<typeof sceneCodec.check>;
-export type AskFile = z.output<typeof questionUnion.check>;
+export type QuestionFile = z.output<typeof questionUnion.check>;
 export type ReasonFile = z.output<typeof reason.check>;
 export type MeasureFile = z.output<typeof measure.check>;

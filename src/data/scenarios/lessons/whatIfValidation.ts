@@ -8,11 +8,11 @@ import {
   type ScenarioProblem,
   VALUE_PLACEHOLDER,
 } from "../validation/scenarioProblem.ts";
-import type { AskFile } from "./sceneSchema.ts";
+import type { QuestionFile } from "./sceneSchema.ts";
 import { listCombinations, MAX_WHAT_IF_COMBINATIONS, substituteWhatIfValues } from "./whatIfCombinations.ts";
 
 type Problem = ScenarioProblem | undefined;
-type WhatIfFile = NonNullable<AskFile["drag"]>;
+type WhatIfFile = NonNullable<QuestionFile["drag"]>;
 
 /** Options that link one action to another. They could clash with the lesson's own script. */
 const LINKING_OPTIONS = ["for", "label", "script", "leftOut", "was"] as const;

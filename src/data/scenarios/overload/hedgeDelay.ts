@@ -1,6 +1,6 @@
 /** Computes the default delay before a client hedges a read to another replica. */
 import { isClient, replicaIds } from "../../../base/ids.ts";
-import { later, type Micros, micros, millis, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, millis, ZERO } from "../../../base/units.ts";
 import type {
   ClusterConfig,
   LinkOverride,
@@ -29,7 +29,7 @@ function maxTypicalLatency(
   const qualities = [quality, ...links.map((link) => link.quality)];
   return qualities
     .map((linkQuality) => p99Latency(linkQuality.latencyByClass?.[kind] ?? linkQuality.latency))
-    .reduce(later, minimumLatency);
+    .reduce(maxTime, minimumLatency);
 }
 
 /** The most processing time that one search needs on a machine, which may search several shards in sequence. */
@@ -40,7 +40,7 @@ function searchWork({ cluster, shards, k }: HedgeDelayInputs): number {
   const costs = { ...cluster, scanTime: micros(scanTime / count) };
   const longest = replicaIds(replicaCount)
     .map((id) => searchTime(costs, id, k))
-    .reduce(later, ZERO);
+    .reduce(maxTime, ZERO);
   return parts * (processingCost + longest);
 }
 

@@ -15,11 +15,11 @@ import { findFeatureProblem, type ScenarioShape } from "../validation/unsupporte
 export const retries = integerInLimit(LIMITS.retries);
 export const retryBackoff = durationOption(LIMITS.retryBackoff, {
   neutral: "0s",
-  about: "The wait before the first retry. It doubles for each further retry.",
+  description: "The wait before the first retry. It doubles for each further retry.",
 });
 export const retryBudget = option(numberInLimit(LIMITS.retryBudget), {
   ifOmitted: "no budget",
-  about:
+  description:
     "The tokens that an answer earns. Each client has up to ten tokens, a timeout costs one, and retries stop at five or fewer.",
 });
 export const loadBalancing = oneOf(LOAD_BALANCING_POLICIES);

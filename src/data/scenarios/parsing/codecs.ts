@@ -3,7 +3,7 @@
  * duration is "150ms" in a file and 150,000 microseconds in a run.
  */
 import * as z from "zod/mini";
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { ALIASES, type AliasedName, findAliasesAmong, type OldSpelling } from "./aliases.ts";
 import { listSchema, strictRecord } from "./validators.ts";
 
@@ -127,20 +127,20 @@ export function aliasedField<Name extends AliasedName, Type extends Part>(
   name: Name,
   part: Type,
 ): Record<Name | OldSpelling<Name>, AliasedField<Name, Type>> {
-  const { old } = ALIASES[name];
-  const field = renamedField(old, optionalField(part));
+  const { oldName } = ALIASES[name];
+  const field = renamedField(oldName, optionalField(part));
   const isRequired = !(toCodec(part).check instanceof z.ZodMiniOptional);
   return {
     [name]: { ...toCodec(part), ...field, write: () => undefined, isRequired },
-    [old]: { ...field, check: field.check.check(deprecatedSpellingOf(name)) },
+    [oldName]: { ...field, check: field.check.check(deprecatedSpellingOf(name)) },
   } as Record<string, unknown> as Record<string, never>;
 }
 
 /** Checks that an object has at most one spelling of each aliased field, and exactly one if the field is required. */
 function spellingChecks(shape: CodecShape) {
-  const fields = findAliasesAmong(Object.keys(shape)).map(({ name, old }) => {
-    const part = present(shape[name], name);
-    return { name, old, isRequired: "isRequired" in part && part.isRequired === true };
+  const fields = findAliasesAmong(Object.keys(shape)).map(({ name, oldName }) => {
+    const part = assertDefined(shape[name], name);
+    return { name, old: oldName, isRequired: "isRequired" in part && part.isRequired === true };
   });
   if (fields.length === 0) return [];
   const check = z.check<Readonly<Record<string, unknown>>>(({ value, issues }) => {
@@ -211,9 +211,9 @@ export function unionCodec<const Type extends readonly Codec[]>(
     (check as z.ZodMiniObject<Record<string, z.ZodMiniLiteral>>).shape[key]?.def.values[0];
   const byWord = new Map(forms.map((form) => [wordOf(form), form]));
   const formOfKind = (value: Readonly<Record<string, never>>, tagKey: string): Codec =>
-    present(byWord.get(value[tagKey]), key);
+    assertDefined(byWord.get(value[tagKey]), key);
   const [firstCheck, ...otherChecks] = forms.map(({ check: formCheck }) => formCheck as z.core.$ZodTypeDiscriminable);
-  const check = z.discriminatedUnion(key, [present(firstCheck, key), ...otherChecks]);
+  const check = z.discriminatedUnion(key, [assertDefined(firstCheck, key), ...otherChecks]);
   const read = (file: never) => formOfKind(file, key).read(file);
   const write = (model: never) => formOfKind(model, name).write(model);
   return { check, read, write } as Codec<never, never>;

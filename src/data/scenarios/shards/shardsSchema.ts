@@ -46,50 +46,50 @@ const OMIT_AFTER_RANGE = {
 export const shardsShape = {
   count: option(integerWithin(1, MAX_SHARDS), {
     default: DEFAULT_SHARDS.count,
-    about: "The number of shards. It cannot change during a run.",
+    description: "The number of shards. It cannot change during a run.",
   }),
   machines: option(integerWithin(1, 50), {
     default: DEFAULT_SHARDS.machines,
-    about: "The number of machines, at least `cluster.replicas`.",
+    description: "The number of machines, at least `cluster.replicas`.",
   }),
   by: option(oneOf(["hash", "nearness"]), {
     default: DEFAULT_SHARDS.by,
-    about: "Assigns items to shards by a hash of their id, or so that similar items share a shard.",
+    description: "Assigns items to shards by a hash of their id, or so that similar items share a shard.",
   }),
   nprobe: option(integerWithin(1, MAX_SHARDS), {
     type: "integer, 1 to `count`",
     ifOmitted: "all shards",
-    about: "With `nearness`, how many shards a search queries. It chooses those with the nearest centres.",
+    description: "With `nearness`, how many shards a search queries. It chooses those with the nearest centres.",
   }),
   evenLoad: option(flag, {
     default: false,
-    about:
+    description:
       "Sends the workload's writes to the shards in turn, and within each shard from every client in turn. A shard that would start with fewer than 10 items gets copies, with ids such as `p-235~C1`. The [failover drill](../guides/failover-drill.md) sets it.",
   }),
   placement: option(oneOf(PLACEMENTS), {
     default: DEFAULT_SHARDS.placement,
-    about: "How replicas are assigned to machines.",
+    description: "How replicas are assigned to machines.",
   }),
   virtualNodes: option(integerWithin(1, 1_000), {
     default: DEFAULT_SHARDS.virtualNodes,
-    about: "With `ring`, each machine's number of points on the hash ring.",
+    description: "With `ring`, each machine's number of points on the hash ring.",
   }),
   routing: option(oneOf(ROUTINGS), {
     default: DEFAULT_SHARDS.routing,
-    about: "Which replica of a shard a client queries.",
+    description: "Which replica of a shard a client queries.",
   }),
   partialAnswers: option(flag, {
     default: DEFAULT_SHARDS.partialAnswers,
-    about: "Whether a search returns the other shards' results when a shard does not answer.",
+    description: "Whether a search returns the other shards' results when a shard does not answer.",
   }),
   omitAfter: durationOption(OMIT_AFTER_RANGE, {
     neutral: "0s",
-    about:
+    description:
       'How long a client can reach no replica of a shard before its searches silently leave that shard out. `"0s"` means never.',
   }),
   healAfter: option(durationCodec, {
     ifOmitted: "never",
-    about:
+    description:
       "How long a replica may be unresponsive before it is rebuilt on another machine. It needs a leader and, without a controller, at least three replicas. A machine that joins takes missing replicas at once.",
   }),
   /** Whether a machine that joins rebuilds missing replicas at once, or waits until `healAfter` has expired. */
@@ -98,13 +98,13 @@ export const shardsShape = {
     "maxReplicasPerMachine",
     option(integerWithin(1, MAX_SHARDS), {
       ifOmitted: "no limit",
-      about: "The most replicas that one machine can hold.",
+      description: "The most replicas that one machine can hold.",
     }),
   ),
   zones: option(zones, {
     type: "integer or object",
     ifOmitted: "none",
-    about:
+    description:
       'Either a number of equal zones, named `a`, `b` and so on, or the machines of each zone: `{ "east": ["m1", "m2"], "west": ["m3"] }`. Every machine must be in exactly one zone.',
   }),
 };
@@ -140,9 +140,7 @@ const ZONE_NAME = /^(?![rmc]\d+$)\p{L}[\p{L}\d -]{0,19}$/u;
 function zonesProblem({ zones: zoneList, machines }: ShardsConfig): ScenarioProblem | undefined {
   if (zoneList === undefined) return undefined;
   const path = ["shards", "zones"];
-  const assignments = zoneList.flatMap((zone) =>
-    zone.machines.map((id, index) => ({ id, at: index, zone: zone.name })),
-  );
+  const assignments = zoneList.flatMap((zone) => zone.machines.map((id, index) => ({ id, index, zone: zone.name })));
   const misnamedZone = zoneList.find(({ name }) => !ZONE_NAME.test(name));
   if (misnamedZone !== undefined) {
     return problemAt(
@@ -157,10 +155,10 @@ function zonesProblem({ zones: zoneList, machines }: ShardsConfig): ScenarioProb
       path,
       `${machineName(forgotten)} is not in any zone. List every machine, or give a number of zones instead.`,
     );
-  return findFirstProblem(assignments, ({ id, at, zone }, position) => {
+  return findFirstProblem(assignments, ({ id, index, zone }, position) => {
     const earlierAssignment = assignments.slice(0, position).find((assignment) => assignment.id === id);
     const message = `${machineName(id)} is already in zone "${earlierAssignment?.zone}". List each machine only once.`;
-    return earlierAssignment && problemAt([...path, zone, at], message, machineName(id));
+    return earlierAssignment && problemAt([...path, zone, index], message, machineName(id));
   });
 }
 

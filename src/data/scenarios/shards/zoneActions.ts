@@ -1,6 +1,6 @@
 /** Expands actions on zones into actions on machines. Where only the run knows a machine's zone, a condition is added. */
 import { MAX_REPLICAS, replicaId } from "../../../base/ids.ts";
-import { earlier, later, type Micros, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, minTime, ZERO } from "../../../base/units.ts";
 import type { ZoneCondition } from "../../../model/protocol/commands.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
 import { machineName, type ShardsConfig, zoneOf } from "../../../model/protocol/shards/shards.ts";
@@ -70,7 +70,7 @@ function expandForController(file: ActionFile, member: number | undefined): read
   const timing = actionTimingCodec.read(file);
   const pauseLength = file.do === "pause" && file.lasts !== undefined ? parseDuration(file.lasts) : undefined;
   const limitedTiming =
-    pauseLength === undefined ? timing : { ...timing, for: earlier(pauseLength, timing.for ?? pauseLength) };
+    pauseLength === undefined ? timing : { ...timing, for: minTime(pauseLength, timing.for ?? pauseLength) };
   return [
     {
       file: { ...actionTimingCodec.write(limitedTiming), do: `${file.do}Controller`, ...(member && { member }) },
@@ -94,7 +94,7 @@ export function expandZones(file: ActionFile, zones: ZoneCandidates): readonly E
         .filter((to) => to.name !== from.name && [from, to].some(({ name }) => /^[rm]/.test(name)))
         .map((to) => ({
           file: { ...file, from: from.name, to: to.name },
-          since: later(from.since, to.since),
+          since: maxTime(from.since, to.since),
           conditions: [...from.conditions, ...to.conditions],
         })),
     );

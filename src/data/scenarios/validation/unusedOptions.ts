@@ -7,11 +7,11 @@ import { hasController, hasLeader } from "../../../model/protocol/config/cluster
 import { featureOfRule } from "../../../model/protocol/config/commandFeatures.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import {
-  anyMayAnswer,
+  canAnyReplicaAnswer,
   effectiveReadPolicy,
   onlyLeaderAnswers,
-  waitsForR,
-  waitsForW,
+  usesReadQuorum,
+  usesWriteQuorum,
 } from "../../../model/protocol/config/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/config/features.ts";
 import { isSetting } from "../../../model/protocol/config/settingParts.ts";
@@ -33,74 +33,77 @@ interface RunFacts {
 interface OptionCondition {
   /** `options` is the section or action that sets the option. */
   readonly isUsed: (config: RunConfig, run: RunFacts, options: object) => boolean;
-  readonly why: string;
+  readonly reason: string;
 }
 
 const leaders: OptionCondition = {
   isUsed: ({ cluster }) => hasLeader(cluster),
-  why: 'Mode "leaderless" has no leader and no elections',
+  reason: 'Mode "leaderless" has no leader and no elections',
 };
 const noController: OptionCondition = {
   isUsed: ({ cluster }) => !hasController(cluster),
-  why: "A cluster with a controller does not use it",
+  reason: "A cluster with a controller does not use it",
 };
-const notLeaderless: OptionCondition = { ...leaders, why: 'Mode "leaderless" does not use it' };
+const notLeaderless: OptionCondition = { ...leaders, reason: 'Mode "leaderless" does not use it' };
 
 /** The drill's scenarios keep the legacy values of an old run, whatever its mode is. */
-function unlessLegacy(option: string, { isUsed, why }: OptionCondition): readonly [string, OptionCondition] {
+function unlessLegacy(option: string, { isUsed, reason }: OptionCondition): readonly [string, OptionCondition] {
   return [
     option,
     {
       isUsed: (config, run, options) =>
         isLegacyValue(option, valueAt(options, [option])) || isUsed(config, run, options),
-      why,
+      reason,
     },
   ];
 }
 
 const reads: OptionCondition = {
   isUsed: (_, { hasReads }) => hasReads,
-  why: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
+  reason: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
 };
 const queues: OptionCondition = {
   isUsed: (_, { hasQueues }) => hasQueues,
-  why: 'Requests take no time in this run, so none waits in a queue. Set "scanTime" or "processingCost"',
+  reason: 'Requests take no time in this run, so none waits in a queue. Set "scanTime" or "processingCost"',
 };
 /** `setRetries` replaces the whole retry policy, so only the `retries` next to the option count. */
 const retries: OptionCondition = {
   isUsed: (_config, _run, options) => "retries" in options && Number(options.retries) > 0,
-  why: 'It applies only to retries. Set "retries" next to it to 1 or more',
+  reason: 'It applies only to retries. Set "retries" next to it to 1 or more',
 };
 
 const FIELDS = Object.values(OPTION_SECTIONS).flatMap(listOptionFields);
 
 /** Conditions by name, for sections and actions alike. A warning gives the first one that is never met. */
 const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition])[] = [
-  ...FIELDS.flatMap(([name, { facts }]) => (facts.needs ? [[name, facts.needs] as const] : [])),
+  ...FIELDS.flatMap(([name, { facts }]) => (facts.precondition ? [[name, facts.precondition] as const] : [])),
   [
     "writeQuorum",
-    { isUsed: ({ cluster }) => waitsForW(cluster), why: 'It applies only in the modes "quorum" and "leaderless"' },
+    {
+      isUsed: ({ cluster }) => usesWriteQuorum(cluster),
+      reason: 'It applies only in the modes "quorum" and "leaderless"',
+    },
   ],
   [
     "readQuorum",
     {
-      isUsed: ({ cluster }) => waitsForR(cluster),
-      why: 'It applies only with "readPolicy": "quorum" or in mode "leaderless"',
+      isUsed: ({ cluster }) => usesReadQuorum(cluster),
+      reason: 'It applies only with "readPolicy": "quorum" or in mode "leaderless"',
     },
   ],
   [
     "readPolicy",
-    { isUsed: (config) => supports("readPolicy", config), why: 'In mode "leaderless", set "readQuorum" instead' },
+    { isUsed: (config) => supports("readPolicy", config), reason: 'In mode "leaderless", set "readQuorum" instead' },
   ],
   [
     "stalenessBound",
     {
       isUsed: ({ cluster }) => effectiveReadPolicy(cluster) === "bounded",
-      why: 'It applies only with "readPolicy": "bounded"',
+      reason: 'It applies only with "readPolicy": "bounded"',
     },
   ],
-  ["degrade", { ...noController, why: 'With a controller, the in-sync set shrinks instead, down to "minInSync"' }],
-  ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", why: 'It applies only in mode "sync"' }],
+  ["degrade", { ...noController, reason: 'With a controller, the in-sync set shrinks instead, down to "minInSync"' }],
+  ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", reason: 'It applies only in mode "sync"' }],
   ["electionTimeout", leaders],
   ...[
     "quorumCheck",
@@ -119,7 +122,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ),
   unlessLegacy("copying", {
     isUsed: ({ cluster, shards }) => hasLeader(cluster) || shards !== undefined,
-    why: 'Mode "leaderless" uses it only to move the replicas of shards',
+    reason: 'Mode "leaderless" uses it only to move the replicas of shards',
   }),
   ...["predecessorTimeout", "fetchGrace"].flatMap((option) => [
     [option, leaders] as const,
@@ -130,32 +133,34 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ["leader", leaders],
   [
     "leaderless",
-    { isUsed: (config) => supports("leaderlessSettings", config), why: 'It applies only in mode "leaderless"' },
+    { isUsed: (config) => supports("leaderlessSettings", config), reason: 'It applies only in mode "leaderless"' },
   ],
   [
     "metadata",
     {
       isUsed: ({ cluster }) => !hasLeader(cluster) || cluster.metadata === undefined,
-      why: 'It applies only in mode "leaderless"',
+      reason: 'It applies only in mode "leaderless"',
     },
   ],
   [
     "quorumOf",
     {
       isUsed: ({ cluster }) => cluster.regions.length > 0,
-      why: 'It needs "cluster.regions", which a sharded cluster cannot have. Quorums count the replicas in all zones',
+      reason:
+        'It needs "cluster.regions", which a sharded cluster cannot have. Quorums count the replicas in all zones',
     },
   ],
   ["findLeaderAfter", leaders],
   [
     "visitTime",
-    { isUsed: ({ cluster }) => cluster.searchIndex !== undefined, why: 'It applies only with a "searchIndex"' },
+    { isUsed: ({ cluster }) => cluster.searchIndex !== undefined, reason: 'It applies only with a "searchIndex"' },
   ],
   [
     "hedgeAfter",
     {
-      isUsed: ({ cluster }) => anyMayAnswer(cluster),
-      why: 'Reads are hedged only under the read policies "any", "session", "monotonic" and "bounded", in a cluster with a leader',
+      isUsed: ({ cluster }) => canAnyReplicaAnswer(cluster),
+      reason:
+        'Reads are hedged only under the read policies "any", "session", "monotonic" and "bounded", in a cluster with a leader',
     },
   ],
   ["retries", reads],
@@ -165,7 +170,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     "loadBalancing",
     {
       isUsed: ({ cluster }) => !onlyLeaderAnswers(cluster.readPolicy),
-      why: 'The read policies "leader" and "linearizable" send every read and search to the leader',
+      reason: 'The read policies "leader" and "linearizable" send every read and search to the leader',
     },
   ],
   ["loadBalancing", reads],
@@ -236,7 +241,7 @@ export function warnAboutUnusedOptions(
       const [, unmet] = CONDITIONS.find(([name, condition]) => name === option && !isMet(condition)) ?? [];
       return unmet === undefined
         ? []
-        : [formatScenarioProblem(problemAt([...path, key], `has no effect. ${unmet.why}.`))];
+        : [formatScenarioProblem(problemAt([...path, key], `has no effect. ${unmet.reason}.`))];
     });
   return [
     ...check(["cluster"], file.cluster ?? {}),

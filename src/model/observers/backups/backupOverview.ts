@@ -1,6 +1,6 @@
 /** Lists the points that a cluster could be restored to, and what each would cost, for the backup diagram. */
-import { present } from "../../../base/assert.ts";
-import { earlier, later, type Micros, NEVER } from "../../../base/units.ts";
+import { assertDefined } from "../../../base/assert.ts";
+import { type Micros, maxTime, minTime, NEVER } from "../../../base/units.ts";
 import { findBackupSchedule } from "../../cluster/backupSchedule.ts";
 import {
   findBackup,
@@ -58,7 +58,7 @@ function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: str
   for (const entry of listEntriesAfter(backup, log) ?? []) {
     const { operation, appendedAt } = entry;
     // An entry that was appended just before the backup may have been committed after it.
-    const to = later(appendedAt, backup.at);
+    const to = maxTime(appendedAt, backup.at);
     if (to >= nextAt) break;
     if (!isWrite(operation)) continue;
     if (operation.kind === "put" && isCounted(operation.payload, category)) ids.add(operation.id);
@@ -71,7 +71,7 @@ function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: str
 
 function listRestorePoints(state: ClusterState, category: string): Pick<BackupOverview, "backups" | "writes"> {
   if (state.backups === undefined) return { backups: [], writes: [] };
-  const { kept } = state.backups;
+  const { retained } = state.backups;
   const { discarded, truth } = monitorOf(state);
   const countDiscarded = createDiscardCounter(discarded, truth, state);
   const log = findCommittedLog(state);
@@ -80,15 +80,15 @@ function listRestorePoints(state: ClusterState, category: string): Pick<BackupOv
     log.entries.flatMap(({ requestId, appendedAt }) => (isBulkDelete(state, requestId) ? appendedAt : [])),
   );
   return {
-    backups: kept.map((backup) => ({
+    backups: retained.map((backup) => ({
       to: backup.at,
       backupAt: backup.at,
       replayed: 0,
       items: listIds(backup, category).length,
       discarded: countDiscarded(listRestoredIds(discarded.ids, backup, undefined)),
     })),
-    writes: kept
-      .flatMap((backup, index) => listReplaySteps(backup, kept[index + 1]?.at ?? NEVER, log, category))
+    writes: retained
+      .flatMap((backup, index) => listReplaySteps(backup, retained[index + 1]?.at ?? NEVER, log, category))
       .slice(-MAX_REPLAY_POINTS)
       .map(({ entry, backup, ...step }) => ({
         backupAt: backup.at,
@@ -135,7 +135,7 @@ export class BackupRecorder {
   #earlierWrites: RecentWrites;
 
   readonly observer: Observer = {
-    restored: (snapshot) => this.#recordClusterRestore(snapshot),
+    onRestore: (snapshot) => this.#recordClusterRestore(snapshot),
     fact: ({ at, fact }) => {
       if (fact.kind === "commandDone" && fact.command.kind === "restoreBackup")
         this.#restore = { at, command: fact.command };
@@ -155,11 +155,11 @@ export class BackupRecorder {
 
   /** Runs after the command is reported, while the disks still hold the old log. */
   #recordClusterRestore(snapshot: Snapshot): void {
-    const { at, command } = present(this.#restore, "the restore command");
+    const { at, command } = assertDefined(this.#restore, "the restore command");
     this.#earlierWrites = listRecentWrites(this.#state, this.#earlierWrites);
     const deletedCategory = this.#state.bulkDeletes.at(-1)?.category;
-    const backupAt = present(findBackup(this.#state, command.to), "the restored backup").at;
-    const to = command.replayLog ? earlier(command.to ?? at, at) : backupAt;
+    const backupAt = assertDefined(findBackup(this.#state, command.to), "the restored backup").at;
+    const to = command.replayLog ? minTime(command.to ?? at, at) : backupAt;
     this.#clusterRestores = [
       ...this.#clusterRestores,
       { at, to, backupAt, counts: countByCategory(snapshot), deletedCategory },

@@ -3,7 +3,7 @@ import { isInCategory } from "../../cluster/bulkDelete.ts";
 import type { Member } from "../../cluster/world.ts";
 import { ALL_ITEMS } from "../../protocol/backups/backups.ts";
 import type { ItemPayload } from "../../protocol/item.ts";
-import { tryMirrorOf } from "../replication/replicaMirror.ts";
+import { findMirror } from "../replication/replicaMirror.ts";
 
 export function isCounted(payload: ItemPayload | undefined, category: string): boolean {
   return payload?.kind === "product"
@@ -13,6 +13,6 @@ export function isCounted(payload: ItemPayload | undefined, category: string): b
 
 /** Returns undefined while the replica is down. */
 export function countCategoryAt(member: Member | undefined, category: string): number | undefined {
-  const mirror = member?.alive ? tryMirrorOf(member) : undefined;
+  const mirror = member?.alive ? findMirror(member) : undefined;
   return mirror && [...mirror.items.values()].filter(({ payload }) => isCounted(payload, category)).length;
 }

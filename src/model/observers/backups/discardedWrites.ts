@@ -47,11 +47,11 @@ export interface DiscardedWrites {
   /** The writes that the current cluster was restored with. */
   restored: RangeSet;
   /** The writes that were not lost, but that the current cluster was restored without. */
-  givenUp: RangeSet;
+  abandoned: RangeSet;
   /** The writes that have ever been lost. Updated only once there is a backup. */
   lost: RangeSet;
   recovered: RangeSet;
-  /** The number of writes in `givenUp`, apart from bulk deletes. */
+  /** The number of writes in `abandoned`, apart from bulk deletes. */
   count: number;
 }
 
@@ -65,7 +65,7 @@ export function createDiscardedWrites(): DiscardedWrites {
     groups: mapWriteGroups(() => []),
     bulkDeletes: [],
     restored: [],
-    givenUp: [],
+    abandoned: [],
     lost: [],
     recovered: [],
     count: 0,
@@ -121,7 +121,7 @@ function listKnownWrites({ acknowledged, ids }: DiscardedWrites): RangeSet {
 
 /** The writes that the current cluster should have, but that are neither in `survivors` nor known to be lost. */
 function listNewLosses(writes: DiscardedWrites, survivors: RangeSet): RangeSet {
-  return subtractRanges(listKnownWrites(writes), uniteRanges([survivors, writes.givenUp, writes.lost]));
+  return subtractRanges(listKnownWrites(writes), uniteRanges([survivors, writes.abandoned, writes.lost]));
 }
 
 /** Returns how many of the new losses are restored writes, which the current cluster's ground truth does not track. */
@@ -184,9 +184,9 @@ export function recordRestore(
   const lostWrites = recordLosses(writes, listSurvivors(writes, truth, cluster));
   const knownWrites = listKnownWrites(writes);
   writes.restored = intersectRanges(knownWrites, data);
-  writes.givenUp = subtractRanges(knownWrites, uniteRanges([data, writes.lost]));
+  writes.abandoned = subtractRanges(knownWrites, uniteRanges([data, writes.lost]));
   writes.recovered = intersectRanges(writes.lost, data);
-  writes.count = countInRanges(subtractRanges(writes.givenUp, writes.bulkDeletes));
+  writes.count = countInRanges(subtractRanges(writes.abandoned, writes.bulkDeletes));
   beginRestoredEpoch(writes.ids, firstTerm, cluster.now, data);
   return lostWrites;
 }

@@ -16,7 +16,7 @@ import { type DiscardedWrites, recordRestore } from "./discardedWrites.ts";
 interface RestartableMonitor {
   truth: GroundTruth;
   verdicts: Verdicts | undefined;
-  readonly customers: AnswerCountState | undefined;
+  readonly answerCounts: AnswerCountState | undefined;
   readonly discarded: DiscardedWrites;
   readonly receipts: readonly ReceiptRecord[];
 }
@@ -25,21 +25,21 @@ interface RestartableMonitor {
 export function restartMonitor(
   monitor: RestartableMonitor,
   snapshot: Snapshot,
-  { backup, replayed = [] }: RestoreSource,
+  { backup, replayedEntries = [] }: RestoreSource,
   cluster: ClusterView,
 ): WriteTally {
   const { lineage } = monitor.truth;
   const { discarded } = monitor;
-  const data = listRestoredIds(discarded.ids, backup, replayed.at(-1));
+  const data = listRestoredIds(discarded.ids, backup, replayedEntries.at(-1));
   const lostWrites = recordRestore(discarded, monitor.truth, cluster, data, snapshot.lastIncludedTerm);
   recordRestoreOutcomes(monitor.receipts, discarded);
   // The new log continues the restored part of the old log, just as a new leader's log would.
   lineage.forget(snapshot.lastIncludedTerm);
-  lineage.led(snapshot.lastIncludedTerm, logEnd({ snapshot: backup.snapshot, entries: replayed }));
+  lineage.recordElection(snapshot.lastIncludedTerm, logEnd({ snapshot: backup.snapshot, entries: replayedEntries }));
   // Caches of search results are keyed by the truth object, so a new object also resets them.
   const isMixed = snapshot.items.some(({ embedding }) => modelOf(embedding) === 2);
   monitor.truth = { ...createGroundTruth(cluster.config.cluster, snapshot), lineage, isMixed };
   monitor.verdicts &&= restartVerdicts(monitor.verdicts, cluster, snapshot);
-  monitor.customers?.own.clear();
+  monitor.answerCounts?.ownReads.clear();
   return lostWrites;
 }

@@ -1,5 +1,5 @@
 /** Measures the risks that a controller takes: unclean elections, and time in which one disk alone is in sync. */
-import { after, between, earlier, later, type Micros, NEVER, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, minTime, NEVER, timeBetween, ZERO } from "../../../base/units.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { Observer } from "../combineObservers.ts";
 import type { GaugeSpan } from "../lessons/gauge.ts";
@@ -19,9 +19,9 @@ export function createAssignmentMeter(
   let size = state.controller?.assignment.inSync.length;
   let resizedAt = from;
   let timeBefore = ZERO;
-  const clamp = (at: Micros): Micros => earlier(later(at, from), to);
+  const clamp = (at: Micros): Micros => minTime(maxTime(at, from), to);
   const timeUntil = (at: Micros): Micros =>
-    size !== undefined && size <= 1 ? after(timeBefore, between(resizedAt, clamp(at))) : timeBefore;
+    size !== undefined && size <= 1 ? addTime(timeBefore, timeBetween(resizedAt, clamp(at))) : timeBefore;
   const resize = (newSize: number | undefined, at: Micros): void => {
     timeBefore = timeUntil(at);
     resizedAt = clamp(at);
@@ -33,7 +33,7 @@ export function createAssignmentMeter(
       if (fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged") resize(fact.inSync.length, at);
     },
     // A full restore makes all disks equal.
-    restored: (_, at) => resize(state.controller?.assignment.members.voters.length, at),
+    onRestore: (_, at) => resize(state.controller?.assignment.members.voters.length, at),
   };
   return {
     observer: state.controller === undefined ? {} : observer,

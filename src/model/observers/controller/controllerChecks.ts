@@ -2,14 +2,14 @@
  * Checks Liveness, LeaderStability and LeaseSafety in a cluster with a controller. The first two apply once no fault,
  * repair or setting has changed for a while. They judge by the real state of replicas and links, not by anyone's beliefs.
  */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { formatList } from "../../../base/formatText.ts";
 import { CONTROLLER, nameOf, type ReplicaId } from "../../../base/ids.ts";
-import { after, between, later, type Micros, toSeconds, ZERO } from "../../../base/units.ts";
-import { type HealthHistory, TOO_BUSY, timeBefore } from "../../checkers/healthHistory.ts";
+import { addTime, type Micros, maxTime, timeBetween, toSeconds, ZERO } from "../../../base/units.ts";
+import { type HealthHistory, OVERLOAD_EXEMPTION, timeBefore } from "../../checkers/healthHistory.ts";
 import { LeaseSafety } from "../../checkers/leaseSafety.ts";
-import { TIMEOUTS_IN_SPAN } from "../../checkers/liveness.ts";
-import { pingRoundOf } from "../../cluster/controller.ts";
+import { PROGRESS_WINDOW_IN_TIMEOUTS } from "../../checkers/liveness.ts";
+import { pingRoundDuration } from "../../cluster/controller.ts";
 import { readControllerFacts } from "../../cluster/controllerFacts.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { listRunningReplicas } from "../../cluster/quorumHealth.ts";
@@ -29,7 +29,7 @@ export interface ControllerViolation {
   readonly since: Micros;
   readonly message: string;
   /** Why the guarantee did not apply regardless of the settings; otherwise empty. */
-  readonly excuse: string;
+  readonly exemption: string;
 }
 
 export class ControllerChecks {
@@ -79,14 +79,14 @@ export class ControllerChecks {
       this.commitIndex = observed.commitIndex;
     }
     const message = this.leases.observe(id, effects);
-    if (message !== undefined) return { name: "LeaseSafety", since: now, message, excuse: "" };
+    if (message !== undefined) return { name: "LeaseSafety", since: now, message, exemption: "" };
     return now < this.nextCheckAt ? undefined : this.checkProgress(cluster);
   }
 
   observeEvent(cluster: ClusterView, event: ClusterEvent): ControllerViolation | undefined {
     const { fact, at } = event;
     if (fact.kind === "leaderAppointed") {
-      this.leases.appointed(at, fact);
+      this.leases.recordAppointment(at, fact);
       return fact.cause === "down"
         ? this.checkStability(cluster, fact.previous, "the controller replaced it")
         : undefined;
@@ -98,7 +98,7 @@ export class ControllerChecks {
 
   /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
   isStalled(cluster: ClusterView): boolean {
-    const { leader } = present(cluster.controller, "a controller").assignment;
+    const { leader } = assertDefined(cluster.controller, "a controller").assignment;
     const longestPause = cluster.config.cluster.heartbeatInterval + this.health.longestTimeout;
     return !listRunningReplicas(cluster).includes(leader) || cluster.now - this.progressAt > longestPause;
   }
@@ -110,23 +110,23 @@ export class ControllerChecks {
 
   /** The healthy replicas that reach both `id` and the controller; empty unless `id` is one of them. */
   private listReachableHealthy(cluster: ClusterView, id: ReplicaId): readonly ReplicaId[] {
-    const { connected } = present(readControllerFacts(cluster), "a controller");
+    const { connected } = assertDefined(readControllerFacts(cluster), "a controller");
     return connected.includes(id)
-      ? this.health.companyOf(id, cluster.now).filter((replica) => connected.includes(replica))
+      ? this.health.healthyPeersOf(id, cluster.now).filter((replica) => connected.includes(replica))
       : [];
   }
 
   private findOverloadExemption(replicas: readonly ReplicaId[], since: Micros): string {
-    return replicas.every((id) => this.health.isOnTime(id, since)) ? "" : TOO_BUSY;
+    return replicas.every((id) => this.health.isOnTime(id, since)) ? "" : OVERLOAD_EXEMPTION;
   }
 
   private checkStability(cluster: ClusterView, id: ReplicaId, causeText: string): ControllerViolation | undefined {
     this.trackHealthChange(cluster.now);
     const { failoverAfter, lease = ZERO } = this.config;
-    const since = timeBefore(cluster.now, later(failoverAfter, lease));
+    const since = timeBefore(cluster.now, maxTime(failoverAfter, lease));
     if (this.undisturbedSince > since || this.listReachableHealthy(cluster, id).length === 0) return undefined;
     const message = `The leader ${nameOf(id)} was healthy and connected to the controller when ${causeText}.`;
-    return { name: "LeaderStability", since, message, excuse: this.findOverloadExemption([id], since) };
+    return { name: "LeaderStability", since, message, exemption: this.findOverloadExemption([id], since) };
   }
 
   /**
@@ -136,10 +136,10 @@ export class ControllerChecks {
   private checkProgress(cluster: ClusterView): ControllerViolation | undefined {
     const { now, network, config } = cluster;
     const { maxLag, demoteAfter, pingInterval, inSyncChanges, failsafe } = this.config;
-    this.nextCheckAt = after(now, pingInterval);
+    this.nextCheckAt = addTime(now, pingInterval);
     if (now - this.stalledSince < pingInterval) return undefined;
-    const { leader, members } = present(cluster.controller, "a controller").assignment;
-    const { eligible } = present(readControllerFacts(cluster), "a controller");
+    const { leader, members } = assertDefined(cluster.controller, "a controller").assignment;
+    const { eligible } = assertDefined(readControllerFacts(cluster), "a controller");
     const connectedReplicas = listRunningReplicas(cluster).filter((id) => !isDisconnected(network, id, CONTROLLER));
     const appointable = connectedReplicas.filter((id) => eligible.includes(id));
     const reachableSets = (appointable.includes(leader) ? [leader] : appointable).map((id) =>
@@ -159,13 +159,13 @@ export class ControllerChecks {
     }
     const mustWaitForInSyncShrink = connectedReplicas.some((id) => !reachableReplicas.includes(id));
     const inSyncUpdateDelay = inSyncChanges === undefined ? 0 : 2 * pingInterval;
-    const detection = findAppointmentDelay(this.config) + pingRoundOf(this.config);
+    const detection = findAppointmentDelay(this.config) + pingRoundDuration(this.config);
     const timeouts = detection + demoteAfter + inSyncUpdateDelay + (mustWaitForInSyncShrink ? maxLag : 0);
-    const since = later(this.stalledSince, this.undisturbedSince);
-    if (now - since < timeouts + TIMEOUTS_IN_SPAN * this.health.longestTimeout) return undefined;
+    const since = maxTime(this.stalledSince, this.undisturbedSince);
+    if (now - since < timeouts + PROGRESS_WINDOW_IN_TIMEOUTS * this.health.longestTimeout) return undefined;
     this.stalledSince = now;
     const names = formatList(["The controller", ...reachableReplicas.map(nameOf)]);
-    const message = `${names} have been healthy and connected for ${toSeconds(between(since, now))} s without a leader that could commit.`;
-    return { name: "Liveness", since, message, excuse: this.findOverloadExemption(reachableReplicas, since) };
+    const message = `${names} have been healthy and connected for ${toSeconds(timeBetween(since, now))} s without a leader that could commit.`;
+    return { name: "Liveness", since, message, exemption: this.findOverloadExemption(reachableReplicas, since) };
   }
 }

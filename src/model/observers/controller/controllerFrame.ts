@@ -1,6 +1,6 @@
 /** The controller's part of a frame. Timeouts run all the time, so this picks those that a fault lets run out. */
 import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
-import { after } from "../../../base/units.ts";
+import { addTime } from "../../../base/units.ts";
 import { findSilenceDeadline, holdsLease, listDown } from "../../cluster/controller.ts";
 import { readControllerFacts } from "../../cluster/controllerFacts.ts";
 import { canStoreWrites } from "../../cluster/disk.ts";
@@ -58,7 +58,7 @@ function listLeaderCountdowns(
   // An idle leader notices that a timeout has ended at its next heartbeat.
   const { heartbeatInterval } = cluster.config.cluster;
   return (leader.status.timeouts ?? []).filter(({ kind, replicaId, endsAt }) => {
-    if (after(endsAt, heartbeatInterval) < cluster.now) return false;
+    if (addTime(endsAt, heartbeatInterval) < cluster.now) return false;
     if (kind === "lag") return isCurrentLeader && !isStoring(replicaId) && isStillTrusted(replicaId);
     return kind === "demotion" || !isCurrentLeader;
   });
@@ -84,13 +84,13 @@ export function listHeldClients(cluster: ClusterView, leader: ReplicaId | undefi
   const running = listRunningReplicas(cluster);
   return clients.flatMap(({ id: clientId, believedLeader, reconnect }): readonly HeldClient[] => {
     if (reconnect !== undefined && now < reconnect.at)
-      return [{ clientId, replicaId: reconnect.lost, isReconnecting: true }];
+      return [{ clientId, replicaId: reconnect.lostReplica, isReconnecting: true }];
     const member = members.find(({ id }) => id === believedLeader);
     const isUnreachable =
       isDisconnected(network, clientId, believedLeader) || isDisconnected(network, believedLeader, clientId);
     const isRefusing = running.includes(believedLeader)
       ? member?.status.role !== "leader"
-      : !member?.alive && member?.refuses;
+      : !member?.alive && member?.refusesConnections;
     return believedLeader === leader || (isRefusing && !isUnreachable)
       ? []
       : [{ clientId, replicaId: believedLeader, isReconnecting: false }];

@@ -32,7 +32,7 @@ function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, leaderles
     .map(({ to, stored }) => ({ to, version: resolveStored(records, stored).version }));
   return {
     copy: { applied: toVersions(visibleRecords), logged: [], hints, isStopped: !alive },
-    shown: visibleRecords,
+    visibleRecords,
     entries: [],
     siblings,
   };
@@ -40,7 +40,7 @@ function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, leaderles
 
 export function readDiskCopy(trace: ItemTrace, member: Member, lastApplied: LogIndex, lineage: LogAncestry): DiskCopy {
   const { alive, disk } = member;
-  if (disk.peerDisk !== undefined) return readLeaderlessDisk(trace, member, disk.peerDisk);
+  if (disk.leaderlessDisk !== undefined) return readLeaderlessDisk(trace, member, disk.leaderlessDisk);
   const entries = disk.entries
     .filter((entry) => isEntryOf(trace.id, entry))
     .map((entry) => ({ index: entry.index, record: resolveEntry(trace.records, entry) }));
@@ -57,7 +57,7 @@ export function readDiskCopy(trace: ItemTrace, member: Member, lastApplied: LogI
   const visibleRecords = applied === undefined ? [] : [applied];
   return {
     copy: { applied: toVersions(visibleRecords), logged: loggedVersions, hints: [], isStopped: !alive },
-    shown: visibleRecords,
+    visibleRecords,
     entries,
     siblings: [],
   };

@@ -60,11 +60,12 @@ function isOnDisk({ state, trace }: FrameContext, { positions }: VersionRecord):
 function findReplacement(context: FrameContext, record: VersionRecord): VersionRecord | undefined {
   const { state, trace, findLoss, conflict } = context;
   const disks = [...trace.replicas.values()].map(({ disk }) => disk);
-  const isShown = (candidate: VersionRecord): boolean => disks.some(({ shown }) => shown.includes(candidate));
+  const isShown = (candidate: VersionRecord): boolean =>
+    disks.some(({ visibleRecords }) => visibleRecords.includes(candidate));
   if (conflict.includes(record)) return isShown(record) ? undefined : conflict.find(isShown);
   if (!record.isAcknowledged && !isOnDisk(context, record)) return undefined;
-  const keepsSiblings = state.members.some(({ disk }) => (disk.peerDisk?.rule ?? "lastWrite") !== "lastWrite");
-  const applied = disks.flatMap(({ shown, copy }) => (copy.isStopped ? [] : shown));
+  const keepsSiblings = state.members.some(({ disk }) => (disk.leaderlessDisk?.rule ?? "lastWrite") !== "lastWrite");
+  const applied = disks.flatMap(({ visibleRecords, copy }) => (copy.isStopped ? [] : visibleRecords));
   return trace.records
     .filter(
       (laterRecord) => compareRecords(laterRecord, record) > 0 && (!keepsSiblings || hasSeen(laterRecord, record)),
@@ -82,8 +83,8 @@ function isAcknowledgedDelete({ version, isAcknowledged }: VersionRecord): boole
 }
 
 /** A tombstone expires, and leaves the item absent. */
-function isVisibleOn({ shown }: DiskCopy, record: VersionRecord): boolean {
-  return shown.length === 0 ? isAcknowledgedDelete(record) : shown.includes(record);
+function isVisibleOn({ visibleRecords }: DiskCopy, record: VersionRecord): boolean {
+  return visibleRecords.length === 0 ? isAcknowledgedDelete(record) : visibleRecords.includes(record);
 }
 
 function findFate(
@@ -99,11 +100,12 @@ function findFate(
   const disks = [...context.trace.replicas.values()].map(({ disk }) => disk);
   // The end of a stopped replica's log may never have been committed.
   const hasTakenEffect = record.isAcknowledged || disks.some(({ copy }) => !copy.isStopped);
-  if (isReplaced && !disks.every(({ shown }) => shown.includes(record))) return "replaced";
+  if (isReplaced && !disks.every(({ visibleRecords }) => visibleRecords.includes(record))) return "replaced";
   if (hasTakenEffect && disks.every((disk) => isVisibleOn(disk, record))) return "everywhere";
   const hasExpired =
     isAcknowledgedDelete(record) && !hasLeader(context.state.config.cluster) && !isOnDisk(context, record);
-  if (hasExpired && disks.some(({ copy, shown }) => !copy.isStopped && shown.length > 0)) return "resurrected";
+  if (hasExpired && disks.some(({ copy, visibleRecords }) => !copy.isStopped && visibleRecords.length > 0))
+    return "resurrected";
   if (outcome === "acknowledged") return "spreading";
   return record.positions.length > 0 && !isOnDisk(context, record) ? "rolledBack" : "unknown";
 }
@@ -149,8 +151,8 @@ export function buildFollowedItem(state: ClusterState, trace: ItemTrace, shard: 
     copies: [...trace.replicas].map(([replicaId, { disk }]) => ({
       ...disk.copy,
       replicaId,
-      isStale: isStale(disk.shown),
-      writer: disk.shown[0]?.positions.at(-1)?.stamp?.coordinator,
+      isStale: isStale(disk.visibleRecords),
+      writer: disk.visibleRecords[0]?.positions.at(-1)?.stamp?.coordinator,
     })),
     conflict: toVersions(conflict),
     messages: [...listMessagesInFlight(trace), ...recentLosses.map(({ message }) => message)],

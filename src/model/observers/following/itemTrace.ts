@@ -23,7 +23,7 @@ export interface LoggedWrite {
 export interface DiskCopy {
   readonly copy: HeldCopy;
   /** The records of `copy.applied`. */
-  readonly shown: readonly VersionRecord[];
+  readonly visibleRecords: readonly VersionRecord[];
   /** The item's entries in the log, applied or not. */
   readonly entries: readonly LoggedWrite[];
   /** A leaderless replica's versions, including those that its conflict rule hides. */
@@ -42,7 +42,7 @@ export interface ReplicaTrace {
 export interface OperationTrace {
   operation: ItemRead | SentWrite;
   /** For a read: the client's own newest acknowledged write when it began, and anybody's. */
-  readonly required: readonly VersionRecord[];
+  readonly requiredRecords: readonly VersionRecord[];
 }
 
 export interface TracedMessage {
@@ -98,7 +98,7 @@ export function createItemTrace(id: string): ItemTrace {
 const MAX_REMEMBERED_ENTRIES = 2_000;
 
 /** Sets an entry, and drops the oldest one if the map is full. */
-export function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+export function setBounded<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   const [oldest] = map.set(key, value).keys();
   if (oldest !== undefined && map.size > MAX_REMEMBERED_ENTRIES) map.delete(oldest);
 }

@@ -15,7 +15,7 @@ import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
 import { addObserver } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
 import { mayChangeCopy, readDiskCopy } from "./diskCopy.ts";
-import { createItemTrace, type DiskCopy, type ItemTrace, remember } from "./itemTrace.ts";
+import { createItemTrace, type DiskCopy, type ItemTrace, setBounded } from "./itemTrace.ts";
 import { type MessageEvent, trackDelivery, trackLoss, trackSending } from "./messageTracking.ts";
 import { trackAfterRead, trackOperations } from "./operationTracking.ts";
 import { isOlderThan, resolveItem } from "./versionRecords.ts";
@@ -59,10 +59,10 @@ export class ItemTracer {
     addObserver(state, {
       replica: (replicaId, record, flight) => this.#beginReplicaEvent(replicaId, record, flight),
       client: (clientId, record, flight) => this.#beginClientEvent(clientId, record, flight),
-      sent: (flight) => this.#noteMessage(flight),
-      lost: (flight) => this.#noteMessage(flight),
+      onSend: (flight) => this.#noteMessage(flight),
+      onMessageLost: (flight) => this.#noteMessage(flight),
       fact: (event) => this.#noteFact(event),
-      restored: (snapshot) => this.#noteRestore(snapshot),
+      onRestore: (snapshot) => this.#noteRestore(snapshot),
     });
   }
 
@@ -75,7 +75,7 @@ export class ItemTracer {
     const position = { ...openEvent.position, isFault: step.kind === "fault" };
     // A seek cannot stop between the commands of one instant.
     if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
-    remember(trace.steps, trace.stepCount, position);
+    setBounded(trace.steps, trace.stepCount, position);
     trace.step = step;
     trackAfterRead(trace, step);
     trace.hasLaterFault = false;
@@ -110,7 +110,7 @@ export class ItemTracer {
     const changed = trackOperations(trace, this.#state, clientId, record, received?.records ?? []);
     this.#begin(clientId, (flights) => {
       const sentEvents = this.#trackSending(flights);
-      const changedRequestId = [received, ...sentEvents].find((event) => event?.isNews)?.message.requestId;
+      const changedRequestId = [received, ...sentEvents].find((event) => event?.isFirstOfKind)?.message.requestId;
       const operationTrace =
         changed ?? (changedRequestId === undefined ? undefined : trace.operations.get(changedRequestId));
       if (operationTrace === undefined || operationTrace.operation.isBackground) return undefined;
@@ -123,12 +123,16 @@ export class ItemTracer {
     });
   }
 
-  #beginReplicaEvent(replicaId: ReplicaId, { effects, shown }: StepRecord, flight: InFlightMessage | undefined): void {
+  #beginReplicaEvent(
+    replicaId: ReplicaId,
+    { effects, observed }: StepRecord,
+    flight: InFlightMessage | undefined,
+  ): void {
     const trace = this.read();
     const [replica, member] = [trace.replicas.get(replicaId), this.#state.members[slotOf(replicaId)]];
     if (replica === undefined || member === undefined) return;
     const received = trackDelivery(trace, flight);
-    const { lastApplied, role, lateBy } = shown;
+    const { lastApplied, role, queueDelay } = observed;
     const diskBefore = replica.disk;
     const changes = effects.flatMap((effect) => (effect.kind === "persist" ? effect.change : []));
     const mayChange =
@@ -136,7 +140,7 @@ export class ItemTracer {
       changes.some((change) => mayChangeCopy(trace.id, diskBefore, change));
     replica.lastApplied = lastApplied;
     const isLeader = role === "leader";
-    const isQueued = member.conditions.paused || lateBy > 0;
+    const isQueued = member.conditions.paused || queueDelay > 0;
     const hasBecomeLeader = effects.some((effect) => effect.kind === "report" && effect.event.kind === "becameLeader");
     this.#begin(replicaId, (flights) => {
       const diskAfter = mayChange ? this.#readDisk(member, lastApplied) : diskBefore;
@@ -148,7 +152,7 @@ export class ItemTracer {
             !diskBefore.entries.some((entry) => entry.record === record),
         );
       const sentEvents = this.#trackSending(flights);
-      const newEvents = [received ?? [], sentEvents].flat().filter(({ isNews }) => isNews);
+      const newEvents = [received ?? [], sentEvents].flat().filter(({ isFirstOfKind }) => isFirstOfKind);
       const hasChanged = !deepEqual(diskBefore.copy, diskAfter.copy);
       if (newEvents.length === 0 && !hasChanged && !(hasBecomeLeader && this.#isUnfinished())) return undefined;
       const isTruncated = changes.some(({ kind }) => kind === "truncate");
@@ -156,7 +160,7 @@ export class ItemTracer {
         .filter(({ record }) => isTruncated && !diskAfter.entries.some((entry) => entry.record === record))
         .map(({ record }) => record.version);
       const step: ItemStep = {
-        ...{ kind: "replica", replicaId, isLeader, becameLeader: hasBecomeLeader, isQueued, rolledBack },
+        ...{ kind: "replica", replicaId, isLeader, hasBecomeLeader, isQueued, rolledBack },
         rejection: findRejection(flight, effects),
         ...{
           before: diskBefore.copy,
@@ -256,7 +260,7 @@ export class ItemTracer {
       const existing = replicas.get(id);
       const { lastApplied, unconfirmed } =
         existing?.incarnation === incarnation ? existing : { ...status, unconfirmed: [] };
-      if (this.#state.group?.left.includes(id)) replicas.delete(id);
+      if (this.#state.group?.departed.includes(id)) replicas.delete(id);
       else replicas.set(id, { incarnation, lastApplied, unconfirmed, disk: this.#readDisk(member, lastApplied) });
     }
   }

@@ -6,7 +6,7 @@ import type { MessageRole } from "../../protocol/following/followedItem.ts";
 import type { SendReason, StoredVersion } from "../../protocol/leaderless/leaderless.ts";
 import type { AppendEntries, StoreAnswer } from "../../protocol/network/messages.ts";
 import { termAt } from "../../replica/log.ts";
-import { type ItemTrace, type ReplicaTrace, remember } from "./itemTrace.ts";
+import { type ItemTrace, type ReplicaTrace, setBounded } from "./itemTrace.ts";
 import {
   isAt,
   isEntryOf,
@@ -85,7 +85,7 @@ export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: I
   const { id, records, questions } = trace;
   const { from, to, message } = flight;
   const trackQuestion = (topic: string, meaning: Meaning = { role: "read", records: [], topic }): Meaning => {
-    remember(questions, `${from} ${to} ${topic}`, meaning.records);
+    setBounded(questions, `${from} ${to} ${topic}`, meaning.records);
     return meaning;
   };
   const findQuestion = (topic: string): readonly VersionRecord[] | undefined => questions.get(`${to} ${from} ${topic}`);

@@ -4,7 +4,7 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { InFlightMessage, LostMessage } from "../../cluster/world.ts";
 import { linkKey } from "../../network/network.ts";
 import type { ItemMessage } from "../../protocol/following/followedItem.ts";
-import { type ItemTrace, remember, type TracedMessage } from "./itemTrace.ts";
+import { type ItemTrace, setBounded, type TracedMessage } from "./itemTrace.ts";
 import { explainMessage, findReplicaTrace } from "./messageRoles.ts";
 import { toVersions } from "./versionRecords.ts";
 
@@ -12,12 +12,12 @@ const MAX_LOST_MESSAGES = 32;
 
 export interface MessageEvent extends TracedMessage {
   /** False if an equal message has come as far before. */
-  readonly isNews: boolean;
+  readonly isFirstOfKind: boolean;
 }
 
 function findObstacle({ network, members }: ClusterView, flight: InFlightMessage): ItemMessage["obstacle"] {
   const { from, to } = flight;
-  if (network.links.get(linkKey(from, to))?.cut) return "cut";
+  if (network.links.get(linkKey(from, to))?.isDisconnected) return "cut";
   if (isReplica(to) && members[slotOf(to)]?.alive === false) return "down";
   return "lostAt" in flight ? "dropped" : undefined;
 }
@@ -49,30 +49,30 @@ export function trackSending(
   const isSuperseded =
     flight.message.kind === "stored" &&
     !records.some((record) => findReplicaTrace(trace, from)?.disk.siblings.includes(record));
-  const message = { flight: id, from, to, role, versions: toVersions(records), obstacle, isSuperseded, ...request };
+  const message = { messageId: id, from, to, role, versions: toVersions(records), obstacle, isSuperseded, ...request };
   const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
   const previousProgress = trace.progress.get(key);
   const isFirstOfKind = previousProgress === undefined || (previousProgress === "blocked" && obstacle === undefined);
-  if (isFirstOfKind) remember(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
+  if (isFirstOfKind) setBounded(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
   const tracedMessage = { message, records, key, needsCommit };
   trace.flights.set(id, tracedMessage);
   if ("lostAt" in flight) trackLoss(trace, cluster, flight);
-  return { ...tracedMessage, isNews: isFirstOfKind };
+  return { ...tracedMessage, isFirstOfKind };
 }
 
 export function trackDelivery(trace: ItemTrace, flight: InFlightMessage | undefined): MessageEvent | undefined {
   const tracedMessage = flight && trace.flights.get(flight.id);
   if (tracedMessage === undefined) return undefined;
   const { message, records, key } = tracedMessage;
-  trace.flights.delete(message.flight);
+  trace.flights.delete(message.messageId);
   const isFirstOfKind = trace.progress.get(key) !== "delivered";
-  remember(trace.progress, key, "delivered");
+  setBounded(trace.progress, key, "delivered");
   const follower = message.role === "stored" ? findReplicaTrace(trace, message.from) : undefined;
   if (follower !== undefined) {
     const confirmedIndex = follower.unconfirmed.findLastIndex(({ record }) => records.includes(record));
     follower.unconfirmed = follower.unconfirmed.slice(confirmedIndex + 1);
   }
-  return { ...tracedMessage, isNews: isFirstOfKind };
+  return { ...tracedMessage, isFirstOfKind };
 }
 
 /** Every heartbeat repeats the commit index, and every reply the match index. Only the first of them is labelled. */

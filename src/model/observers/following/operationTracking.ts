@@ -1,6 +1,6 @@
 /** Follows the clients' reads and writes of the traced item. */
 
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import { type ClientId, clientSlotOf, isReplica } from "../../../base/ids.ts";
 import type { ClientRequest } from "../../client/state.ts";
@@ -50,14 +50,20 @@ function beginOperation(
 ): OperationTrace | undefined {
   const subject = request.kind === "write" ? request.operation : request.question;
   if (subject.kind === "search" || subject.id !== trace.id) return undefined;
-  const requestId = requestIdOf(clientId, present(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1);
+  const requestId = requestIdOf(
+    clientId,
+    assertDefined(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1,
+  );
   const commonFields = { requestId, clientId, replicaId: undefined, outcome: "pending" } as const;
   if (request.kind === "write") {
     const content = subject.kind === "put" ? { payload: subject.payload, embedding: subject.embedding } : undefined;
     trace.latest = content ?? trace.latest;
     const { version } = resolveRequest(trace.records, requestId, content?.payload);
     const isBackground = !request.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
-    return addOperation(trace, { operation: { ...commonFields, kind: "write", version, isBackground }, required: [] });
+    return addOperation(trace, {
+      operation: { ...commonFields, kind: "write", version, isBackground },
+      requiredRecords: [],
+    });
   }
   const readIndex = trace.orderedReads.indexOf(clientId);
   if (readIndex >= 0) trace.orderedReads.splice(readIndex, 1);
@@ -68,13 +74,13 @@ function beginOperation(
   const ownWrites = acknowledged.filter((record) => isWrittenBy(clientId, record));
   return addOperation(trace, {
     operation: { ...commonFields, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated },
-    required: [ownWrites, acknowledged].flatMap((records) => findNewest(records) ?? []),
+    requiredRecords: [ownWrites, acknowledged].flatMap((records) => findNewest(records) ?? []),
   });
 }
 
 function applyEvent(
   { records, replicas }: ItemTrace,
-  { operation, required }: OperationTrace,
+  { operation, requiredRecords }: OperationTrace,
   event: ClientEvent,
   answer: readonly VersionRecord[],
 ): ItemRead | SentWrite {
@@ -84,10 +90,12 @@ function applyEvent(
   // A conflict rule may prefer a sibling with an earlier stamp, as it does to a concurrent delete.
   const isOverruled = (record: VersionRecord): boolean =>
     [...replicas.values()].some(
-      ({ disk: { siblings, shown } }) =>
-        siblings.includes(record) && !shown.includes(record) && shown.some((candidate) => answer.includes(candidate)),
+      ({ disk: { siblings, visibleRecords } }) =>
+        siblings.includes(record) &&
+        !visibleRecords.includes(record) &&
+        visibleRecords.some((candidate) => answer.includes(candidate)),
     );
-  const missedRecord = required.find((record) => isOlderThan(records, answer, record) && !isOverruled(record));
+  const missedRecord = requiredRecords.find((record) => isOlderThan(records, answer, record) && !isOverruled(record));
   const missedWrite = missedRecord && {
     version: missedRecord.version,
     isOwn: isWrittenBy(operation.clientId, missedRecord),
@@ -103,7 +111,7 @@ export function trackOperations(
   { input, effects }: ClientRecord,
   answer: readonly VersionRecord[],
 ): OperationTrace | undefined {
-  let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.ask) : undefined;
+  let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.request) : undefined;
   const operationTrace = input.kind === "retry" ? trace.operations.get(input.requestId) : undefined;
   if (operationTrace !== undefined) {
     operationTrace.operation = { ...operationTrace.operation, outcome: "pending" };

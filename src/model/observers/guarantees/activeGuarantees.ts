@@ -31,12 +31,12 @@ import { voterSetsOf } from "../../protocol/membership/membership.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import { MONITOR_PARTS_BY_TYPE } from "../clusterTypes.ts";
 import {
-  endCalmPeriod,
   explainBlindDeletes,
   explainClockSkew,
   type LeaderlessChecks,
   recordQuorums,
-  withFewestCopies,
+  restartConvergenceDeadline,
+  withLowestWriteQuorum,
 } from "../leaderless/leaderlessVerdicts.ts";
 import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
 import { type CheckCoverage, createCheckCoverage } from "./checkCoverage.ts";
@@ -56,16 +56,16 @@ export interface Verdicts {
   readonly sessions: SessionChecker;
   readonly linearizability: Linearizability;
   readonly readVersions: DirtyReadTracker;
-  readonly looseCommits: UnsafeCommits;
+  readonly unsafeCommits: UnsafeCommits;
   readonly coverage: CheckCoverage;
   readonly withdrawals: WithdrawalReasons;
   /** State of the verdicts that only a leaderless cluster has. */
-  readonly peers: LeaderlessChecks | undefined;
+  readonly leaderless: LeaderlessChecks | undefined;
   /** Slots of the replicas that had a write which is now lost. */
   readonly lostFrom: Set<number>;
   /** The last write that was lost. */
   lastLost: AcknowledgedWrite | undefined;
-  readonly standings: Map<VerdictName, GuaranteeStatus>;
+  readonly statuses: Map<VerdictName, GuaranteeStatus>;
 }
 
 /** The checkers and verdicts at the beginning of a run. `initial` has the items with which the run begins. */
@@ -77,13 +77,13 @@ export function createVerdicts(config: RunConfig, initial: Snapshot): Verdicts {
     linearizability: new Linearizability(versionsOf(initial)),
     sessions: new SessionChecker(),
     readVersions: new DirtyReadTracker(),
-    looseCommits: new UnsafeCommits(),
+    unsafeCommits: new UnsafeCommits(),
     coverage: createCheckCoverage(),
     withdrawals: noWithdrawals(),
-    peers: MONITOR_PARTS_BY_TYPE[kind].judging(config.cluster),
+    leaderless: MONITOR_PARTS_BY_TYPE[kind].createChecks(config.cluster),
     lostFrom: new Set(),
     lastLost: undefined,
-    standings: new Map(CHECKED_GUARANTEES[protocolOf(config.cluster)].map((name) => [name, createGuaranteeStatus()])),
+    statuses: new Map(CHECKED_GUARANTEES[protocolOf(config.cluster)].map((name) => [name, createGuaranteeStatus()])),
   };
   updateGuarantees(verdicts, { config }, ZERO);
   return verdicts;
@@ -91,13 +91,13 @@ export function createVerdicts(config: RunConfig, initial: Snapshot): Verdicts {
 
 /** Fresh checkers for a cluster that starts from a backup. Earlier violations stay on record. */
 export function restartVerdicts(
-  { standings, coverage, health, lostFrom, lastLost }: Verdicts,
+  { statuses, coverage, health, lostFrom, lastLost }: Verdicts,
   cluster: ClusterView,
   restoredSnapshot: Snapshot,
 ): Verdicts {
   const verdicts = {
     ...createVerdicts(cluster.config, restoredSnapshot),
-    standings,
+    statuses,
     coverage,
     health,
     lostFrom,
@@ -126,22 +126,24 @@ export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, com
       ["elections", "storage"],
       `${nameOf(command.replicaId)} was forced to form a one-replica cluster`,
     );
-  } else if (cluster.group?.orders.some((request) => request.kind === "members" && request.way === "atOnce") === true) {
+  } else if (
+    cluster.group?.requests.some((request) => request.kind === "members" && request.way === "atOnce") === true
+  ) {
     withdrawGuarantees(verdicts, cluster, ["elections", "storage"], "the voters were changed all at once");
   }
   if (command.kind === "clock") withdrawIfLeaseIsStretched(verdicts, cluster);
   if (command.kind.startsWith("set") && command.kind !== "setGameDay") updateAfterSettings(verdicts, cluster);
-  if (verdicts.peers === undefined) recordCommand(cluster, verdicts.health, command);
+  if (verdicts.leaderless === undefined) recordCommand(cluster, verdicts.health, command);
   else {
-    endCalmPeriod(verdicts.peers, cluster.now);
+    restartConvergenceDeadline(verdicts.leaderless, cluster.now);
     checkClocks(verdicts, cluster);
   }
 }
 
 /** Updates the guarantees after a command or a replica move has changed the settings. */
 export function updateAfterSettings(verdicts: Verdicts, cluster: ClusterView): void {
-  if (verdicts.peers !== undefined) recordQuorums(verdicts.peers, currentClusterConfig(cluster));
-  const stability = verdicts.standings.get("LeaderStability");
+  if (verdicts.leaderless !== undefined) recordQuorums(verdicts.leaderless, currentClusterConfig(cluster));
+  const stability = verdicts.statuses.get("LeaderStability");
   const wasPromised = stability?.withdrawnBy === "";
   updateGuarantees(verdicts, cluster, cluster.now);
   if (!wasPromised && stability?.withdrawnBy === "") recordTerms(cluster, verdicts.health);
@@ -149,9 +151,9 @@ export function updateAfterSettings(verdicts: Verdicts, cluster: ClusterView): v
 
 /** Checks whether stamps can be relied on. Call this after clocks were set, or time has passed. */
 export function checkClocks(verdicts: Verdicts, cluster: ClusterView): void {
-  const { peers, withdrawals } = verdicts;
-  if (peers === undefined) return;
-  const clocks = explainClockSkew(peers, cluster, withdrawals.clocks);
+  const { leaderless, withdrawals } = verdicts;
+  if (leaderless === undefined) return;
+  const clocks = explainClockSkew(leaderless, cluster, withdrawals.clocks);
   if (clocks === withdrawals.clocks) return;
   withdrawals.clocks = clocks;
   updateGuarantees(verdicts, cluster, cluster.now);
@@ -159,7 +161,7 @@ export function checkClocks(verdicts: Verdicts, cluster: ClusterView): void {
 
 /** Updates the checkers after a replica has been started. */
 export function updateAfterStart(verdicts: Verdicts, cluster: ClusterView): void {
-  if (verdicts.peers === undefined) recordHealth(cluster, verdicts.health);
+  if (verdicts.leaderless === undefined) recordHealth(cluster, verdicts.health);
   withdrawIfLeaseIsStretched(verdicts, cluster);
 }
 
@@ -168,18 +170,19 @@ export function updateGuarantees(verdicts: Verdicts, world: MembershipState, now
   const { cluster, network } = world.config;
   verdicts.withdrawals.haveMembersChanged ||= world.group?.committed !== undefined;
   recordRules(verdicts.withdrawals, cluster);
-  if (verdicts.peers !== undefined) verdicts.withdrawals.blindness = explainBlindDeletes(verdicts.peers, cluster);
-  const { peers } = verdicts;
+  if (verdicts.leaderless !== undefined)
+    verdicts.withdrawals.blindness = explainBlindDeletes(verdicts.leaderless, cluster);
+  const { leaderless } = verdicts;
   const withEffectiveQuorum = (sizedConfig: ClusterConfig) =>
-    peers === undefined ? sizedConfig : withFewestCopies(sizedConfig, peers);
-  if (verdicts.peers?.isRegional === true) {
+    leaderless === undefined ? sizedConfig : withLowestWriteQuorum(sizedConfig, leaderless);
+  if (verdicts.leaderless?.isRegional === true) {
     for (const name of REGIONAL_GUARANTEES)
-      if (!verdicts.standings.has(name)) verdicts.standings.set(name, createGuaranteeStatus());
+      if (!verdicts.statuses.has(name)) verdicts.statuses.set(name, createGuaranteeStatus());
   }
   const groups = voterSetsOf(committedMembers(world)).map(({ length }) =>
     withEffectiveQuorum(clusterOfSize(cluster, length)),
   );
-  for (const [name, status] of verdicts.standings) {
+  for (const [name, status] of verdicts.statuses) {
     recordReason(
       status,
       now,
@@ -232,11 +235,11 @@ export function updateAfterDiskLoss(
       withdrawGuarantees(verdicts, cluster, ["storage", "logs"], `${name} serves a corrupt record`);
       break;
     case "thrownAway":
-      if (verdicts.peers === undefined) withdrawIfTooMany(verdicts, cluster);
+      if (verdicts.leaderless === undefined) withdrawIfTooMany(verdicts, cluster);
       else {
         // A write may now be on one replica fewer, until the replicas converge again.
-        verdicts.peers.leastCopies -= 1;
-        if (verdicts.peers.leastCopies > 0) updateGuarantees(verdicts, cluster, cluster.now);
+        verdicts.leaderless.minHolders -= 1;
+        if (verdicts.leaderless.minHolders > 0) updateGuarantees(verdicts, cluster, cluster.now);
         else
           withdrawGuarantees(
             verdicts,
@@ -247,7 +250,7 @@ export function updateAfterDiskLoss(
       }
       break;
     case "forgotten":
-      if (verdicts.peers === undefined || cluster.config.cluster.rules.persistLog) break;
+      if (verdicts.leaderless === undefined || cluster.config.cluster.rules.persistLog) break;
       withdrawGuarantees(verdicts, cluster, ["storage"], `${name} lost its stored data`);
   }
 }

@@ -40,26 +40,26 @@ function checkAnswer(
   if (reply.answer.kind !== "answered") return;
   const { at } = record;
   const { answer, appliedTo, answeredBy } = reply.answer;
-  const { sessions, readVersions, linearizability, looseCommits, standings, peers, coverage } = context.verdicts;
+  const { sessions, readVersions, linearizability, unsafeCommits, statuses, leaderless, coverage } = context.verdicts;
   if (answer.kind === "item") {
     if (isAnswerAccepted(record)) coverage.exercised.add("Linearizability");
     if (linearizability.skips(reply.requestId, answer.item?.version)) coverage.skipped.add("Linearizability");
-    reportNonLinearizable(context, cluster, at, linearizability.answered(at, reply.requestId, answer.item?.version));
+    reportNonLinearizable(context, cluster, at, linearizability.checkAnswer(at, reply.requestId, answer.item?.version));
   }
-  if (peers !== undefined) {
-    recordAnsweredRead(coverage, peers.sessions.open.get(reply.requestId));
+  if (leaderless !== undefined) {
+    recordAnsweredRead(coverage, leaderless.sessions.openReads.get(reply.requestId));
     recordAnsweredRead(
       coverage,
-      regionOf(peers.regions, answeredBy)?.sessions.open.get(reply.requestId),
+      regionOf(leaderless.regions, answeredBy)?.sessions.openReads.get(reply.requestId),
       REGIONAL_NAMES,
     );
-    for (const violation of checkLeaderlessAnswer(peers, context.truth, client, reply)) {
+    for (const violation of checkLeaderlessAnswer(leaderless, context.truth, client, reply)) {
       reportViolation(
         context,
         cluster,
         at,
         { ...violation, since: violation.askedAt },
-        whyNotDurable(standings, violation),
+        whyNotDurable(statuses, violation),
       );
     }
     return;
@@ -67,30 +67,30 @@ function checkAnswer(
   if (isAnswerAccepted(record)) {
     coverage.exercised.add("NoDirtyReads");
     for (const returnedVersion of versionsIn(reply))
-      readVersions.read({ ...returnedVersion, client, askedAt: at, by: answeredBy });
+      readVersions.recordRead({ ...returnedVersion, client, askedAt: at, answeredBy });
   }
   if (answer.kind !== "item") return;
   recordAnsweredRead(coverage, sessions.findOpenRead(reply.requestId));
-  for (const violation of sessions.answered(client, reply.requestId, answer.item?.version, appliedTo)) {
+  for (const violation of sessions.checkAnswer(client, reply.requestId, answer.item?.version, appliedTo)) {
     reportViolation(
       context,
       cluster,
       at,
       { ...violation, since: violation.askedAt },
-      looseCommits.whyLoose(violation.missed),
+      unsafeCommits.whyUnsafe(violation.missedVersion),
     );
   }
 }
 
 function recordRequest({ verdicts, truth }: CheckContext, client: ClientId, message: Message, at: Micros): void {
-  const { sessions, linearizability, peers } = verdicts;
+  const { sessions, linearizability, leaderless } = verdicts;
   if (message.kind === "writeRequest") {
-    linearizability.wrote(at, client, message.requestId, message.operation.kind, message.operation.id);
+    linearizability.beginWrite(at, client, message.requestId, message.operation.kind, message.operation.id);
   } else if (message.kind === "readRequest" && message.question.kind === "get") {
     const { requestId, question } = message;
-    if (peers === undefined) sessions.asked(at, client, requestId, question.id);
-    else recordLeaderlessRead(peers, truth, { at, client, requestId, id: question.id });
-    linearizability.asked(at, client, message.requestId, message.question.id);
+    if (leaderless === undefined) sessions.beginRead(at, client, requestId, question.id);
+    else recordLeaderlessRead(leaderless, truth, { at, client, requestId, id: question.id });
+    linearizability.beginRead(at, client, message.requestId, message.question.id);
   }
 }
 
@@ -101,25 +101,25 @@ function checkOutcome(
   event: ClientEvent,
   at: Micros,
 ): void {
-  const { sessions, linearizability, peers, coverage } = context.verdicts;
+  const { sessions, linearizability, leaderless, coverage } = context.verdicts;
   switch (event.kind) {
     case "writeAcknowledged": {
       const { operation, version } = event;
       coverage.exercised.add("AcknowledgedWritesKept");
       if (operation.kind === "delete") coverage.exercised.add("DeletedStaysDeleted");
-      if (peers === undefined) sessions.acknowledged(client, operation.id, version);
-      else recordLeaderlessWrite(peers, context.truth, client, event);
+      if (leaderless === undefined) sessions.acknowledged(client, operation.id, version);
+      else recordLeaderlessWrite(leaderless, context.truth, client, event);
       reportNonLinearizable(context, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));
       break;
     }
     case "unanswered":
-      sessions.ended(event.requestId);
-      if (peers !== undefined) recordAbandonedRead(peers, event.requestId);
-      linearizability.ended(event.requestId);
+      sessions.abandonRequest(event.requestId);
+      if (leaderless !== undefined) recordAbandonedRead(leaderless, event.requestId);
+      linearizability.abandonRequest(event.requestId);
       break;
     case "writeUnknown":
     case "writeFailed":
-      linearizability.ended(event.requestId);
+      linearizability.abandonRequest(event.requestId);
       break;
     default:
   }
@@ -131,7 +131,7 @@ export function checkClient(context: CheckContext, cluster: ClusterView, client:
   if (input.kind === "message" && input.message.kind === "clientReply")
     checkAnswer(context, cluster, client, input.message, record);
   // A leader recognizes a write that is sent again; a leaderless cluster writes it again.
-  const isNew = input.kind === "ask" || (input.kind === "retry" && context.verdicts.peers !== undefined);
+  const isNew = input.kind === "ask" || (input.kind === "retry" && context.verdicts.leaderless !== undefined);
   for (const effect of effects) {
     if (effect.kind === "report") checkOutcome(context, cluster, client, effect.event, at);
     else if (isNew) recordRequest(context, client, effect.message, at);

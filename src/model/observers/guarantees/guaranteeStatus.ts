@@ -5,7 +5,7 @@ import type { VerdictName } from "../../protocol/guarantees/verdict.ts";
 /** Why a guarantee did not apply from `at` onwards; empty if it did. */
 interface WithdrawalChange {
   readonly at: Micros;
-  readonly because: string;
+  readonly reason: string;
 }
 
 /** More changes than a user causes in one session. */
@@ -18,9 +18,9 @@ export interface GuaranteeStatus {
   /** All changes of `withdrawnBy` so far, oldest first. */
   readonly reasons: WithdrawalChange[];
   /** Why the guarantee did not cover the reported anomaly; empty if it did. */
-  excusedBy: string;
+  exemption: string;
   /** Since when the guarantee has applied continuously; undefined while it does not apply. */
-  promisedSince: Micros | undefined;
+  guaranteedSince: Micros | undefined;
   /** True if the guarantee was violated while it applied. */
   brokenPromise: boolean;
   count: number;
@@ -33,8 +33,8 @@ export function createGuaranteeStatus(): GuaranteeStatus {
   return {
     withdrawnBy: "",
     reasons: [],
-    excusedBy: "",
-    promisedSince: undefined,
+    exemption: "",
+    guaranteedSince: undefined,
     brokenPromise: false,
     count: 0,
     at: undefined,
@@ -45,26 +45,26 @@ export function createGuaranteeStatus(): GuaranteeStatus {
 
 /** Records why the guarantee does not apply from `at` onwards. An empty reason means that it applies. */
 export function recordReason(status: GuaranteeStatus, at: Micros, reason: string): void {
-  if (reason !== "") status.promisedSince = undefined;
-  else status.promisedSince ??= at;
+  if (reason !== "") status.guaranteedSince = undefined;
+  else status.guaranteedSince ??= at;
   const { reasons } = status;
   if (reason === status.withdrawnBy && reasons.length > 0) return;
   status.withdrawnBy = reason;
   // If there are several reasons at one instant, the last one holds.
   if (reasons[reasons.length - 1]?.at === at) reasons.pop();
-  reasons.push({ at, because: reason });
+  reasons.push({ at, reason });
   if (reasons.length > MAX_REASONS) reasons.shift();
 }
 
 /** Why the guarantee did not apply at `at`; empty if it did. */
 export function reasonAt({ reasons }: GuaranteeStatus, at: Micros): string {
-  return reasons.findLast((reason) => reason.at <= at)?.because ?? "";
+  return reasons.findLast((reason) => reason.at <= at)?.reason ?? "";
 }
 
 /** The first reason why the guarantee did not apply at or after `since`; empty if it always applied. */
 export function reasonSince({ reasons }: GuaranteeStatus, since: Micros): string {
   const startIndex = reasons.findLastIndex((reason) => reason.at <= since);
-  return reasons.slice(Math.max(0, startIndex)).find(({ because }) => because !== "")?.because ?? "";
+  return reasons.slice(Math.max(0, startIndex)).find(({ reason }) => reason !== "")?.reason ?? "";
 }
 
 /**

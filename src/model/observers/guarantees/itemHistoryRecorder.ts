@@ -34,8 +34,8 @@ export class ItemHistoryRecorder {
   readonly #recorder = new OperationRecorder({
     event: (event) => this.#record(event),
     acknowledged: (name, at) => this.#acknowledge(this.#originals.get(name) ?? name, at),
-    retried: (original, name, step) => this.#retry(this.#originals.get(original) ?? original, name, step),
-    restored: (items) => {
+    onRetry: (original, name, step) => this.#retry(this.#originals.get(original) ?? original, name, step),
+    onRestore: (items) => {
       this.#values = [items.find(({ id }) => id === this.#id)?.payload];
       this.#operations.clear();
       this.#originals.clear();

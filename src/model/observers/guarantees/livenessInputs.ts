@@ -4,10 +4,10 @@
  */
 
 import { type LogIndex, type ReplicaId, term } from "../../../base/ids.ts";
-import { after, type Micros, micros } from "../../../base/units.ts";
-import { HealthHistory, TOO_BUSY, timeBefore } from "../../checkers/healthHistory.ts";
+import { addTime, type Micros, micros } from "../../../base/units.ts";
+import { HealthHistory, OVERLOAD_EXEMPTION, timeBefore } from "../../checkers/healthHistory.ts";
 import { LeaderStability, type LeaderStabilityViolation } from "../../checkers/leaderStability.ts";
-import { Liveness, TIMEOUTS_IN_SPAN } from "../../checkers/liveness.ts";
+import { Liveness, PROGRESS_WINDOW_IN_TIMEOUTS } from "../../checkers/liveness.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { liveLeader, type Member } from "../../cluster/world.ts";
@@ -39,7 +39,7 @@ const MAX_EXCUSED_OFFERS = 3;
 
 /** The two checkers, and the circumstances that both depend on. */
 export interface LivenessCheckers {
-  readonly circumstances: HealthHistory;
+  readonly healthHistory: HealthHistory;
   readonly liveness: Liveness;
   readonly leaderStability: LeaderStability;
   /** Takes the place of `liveness` and `leaderStability`, which count majorities. */
@@ -52,7 +52,7 @@ export interface LivenessCheckers {
 export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers {
   const healthHistory = new HealthHistory(cluster.replicaCount, cluster.electionTimeout.max);
   return {
-    circumstances: healthHistory,
+    healthHistory,
     liveness: new Liveness(healthHistory),
     leaderStability: new LeaderStability(healthHistory),
     controller: cluster.controller && new ControllerChecks(healthHistory, cluster.controller),
@@ -61,9 +61,9 @@ export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers
 }
 
 /** True if a replica has no fault that would excuse a lack of progress. */
-function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying, disk }: Member): boolean {
+function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lyingDisk, disk }: Member): boolean {
   const isUnimpaired = !isImpaired(conditions) && conditions.clockDrift === 0 && conditions.extraDiskSync === 0;
-  const hasSoundDisk = lying === undefined && disk.quarantinedUntil === undefined;
+  const hasSoundDisk = lyingDisk === undefined && disk.quarantinedUntil === undefined;
   const offer = catchingUp.get(id);
   const isCatchingUp = offer !== undefined && offer.count <= MAX_EXCUSED_OFFERS;
   return alive && isUnimpaired && hasSoundDisk && !isCatchingUp;
@@ -90,15 +90,15 @@ function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
 /** Tells the checkers the current state of every replica and link. A second call changes nothing. */
 export function recordHealth(state: ClusterView, health: LivenessCheckers): void {
   const { now, members, network } = state;
-  const { circumstances } = health;
+  const { healthHistory } = health;
   health.controller?.recordLinks(state);
-  if (state.group !== undefined) circumstances.setElectorates(now, voterSetsInUse(state));
+  if (state.group !== undefined) healthHistory.setElectorates(now, voterSetsInUse(state));
   for (const member of members) {
-    circumstances.setFit(now, member.id, isFit(health, member));
-    circumstances.setRunning(now, member.id, member.alive && !member.conditions.paused);
+    healthHistory.setFit(now, member.id, isFit(health, member));
+    healthHistory.setRunning(now, member.id, member.alive && !member.conditions.paused);
     for (const { id: to } of members) {
       if (to === member.id) continue;
-      circumstances.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.cut !== true);
+      healthHistory.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.isDisconnected !== true);
     }
   }
 }
@@ -106,40 +106,40 @@ export function recordHealth(state: ClusterView, health: LivenessCheckers): void
 /** Tells the checkers the effect of a command, and which of their time limits begin again. */
 export function recordCommand(state: ClusterView, health: LivenessCheckers, command: Command): void {
   const { now, config } = state;
-  const { circumstances, liveness, leaderStability } = health;
+  const { healthHistory, liveness, leaderStability } = health;
   const changesAll = command.kind.startsWith("set") || command.kind === "message" || command.kind === "timeOut";
-  if (changesAll) circumstances.configure(now, config.cluster.electionTimeout.max);
-  if (command.kind === "promote") circumstances.disturb(now, command.replicaId);
+  if (changesAll) healthHistory.configure(now, config.cluster.electionTimeout.max);
+  if (command.kind === "promote") healthHistory.disturb(now, command.replicaId);
   if (command.kind === "transfer") recordTransfer(state, health);
   for (const { id, alive } of state.members) {
     if (alive) continue;
-    liveness.stopped(now, id);
-    leaderStability.stopped(id);
+    liveness.recordStop(now, id);
+    leaderStability.recordStop(id);
   }
   recordHealth(state, health);
 }
 
 /** Excuses a leader that hands over: it takes no writes meanwhile, and its end as leader is no fault. */
-function recordTransfer(state: ClusterView, { circumstances, leaderStability }: LivenessCheckers): void {
+function recordTransfer(state: ClusterView, { healthHistory, leaderStability }: LivenessCheckers): void {
   const leader = liveLeader(state);
   if (leader === undefined) return;
-  circumstances.disturb(state.now, leader.id);
-  leaderStability.excuse(term(leader.status.currentTerm + 1));
+  healthHistory.disturb(state.now, leader.id);
+  leaderStability.allowDeposingBy(term(leader.status.currentTerm + 1));
 }
 
 /** Called when LeaderStability becomes guaranteed. Terms that are already on a disk may still depose the leader. */
 export function recordTerms({ members }: ClusterView, { leaderStability }: LivenessCheckers): void {
-  for (const { disk } of members) leaderStability.excuse(disk.currentTerm);
+  for (const { disk } of members) leaderStability.allowDeposingBy(disk.currentTerm);
 }
 
 function recordSnapshotOffer(health: LivenessCheckers, at: Micros, to: Member, lastIncludedIndex: LogIndex): void {
-  const { catchingUp, circumstances } = health;
+  const { catchingUp, healthHistory } = health;
   catchingUp.set(to.id, { lastIncludedIndex, count: (catchingUp.get(to.id)?.count ?? 0) + 1 });
-  circumstances.setFit(at, to.id, isFit(health, to));
+  healthHistory.setFit(at, to.id, isFit(health, to));
 }
 
 function endCatchUp(health: LivenessCheckers, at: Micros, member: Member): void {
-  if (health.catchingUp.delete(member.id)) health.circumstances.setFit(at, member.id, isFit(health, member));
+  if (health.catchingUp.delete(member.id)) health.healthHistory.setFit(at, member.id, isFit(health, member));
 }
 
 /** A replica that appends entries beyond the offered snapshot has caught up, even if it had nothing to install. */
@@ -173,7 +173,7 @@ export function recordEvent(
 ): void {
   switch (event.kind) {
     case "promoted":
-      health.leaderStability.excuse(event.term);
+      health.leaderStability.allowDeposingBy(event.term);
       break;
     case "snapshotOffered": {
       const to = state.members.find((otherMember) => otherMember.id === event.to);
@@ -186,7 +186,7 @@ export function recordEvent(
       endCatchUp(health, at, member);
       break;
     case "quarantineEnded":
-      health.circumstances.setFit(at, member.id, isFit(health, member));
+      health.healthHistory.setFit(at, member.id, isFit(health, member));
       break;
     default:
   }
@@ -200,14 +200,14 @@ export function checkLeadership(
   at: Micros,
   observed: ObservedState,
 ): LeaderStabilityViolation | undefined {
-  const { circumstances, liveness, leaderStability } = health;
-  const { currentTerm, commitIndex, lateBy } = observed;
+  const { healthHistory, liveness, leaderStability } = health;
+  const { currentTerm, commitIndex, queueDelay } = observed;
   const { id, disk } = member;
-  if (lateBy > 0 && isTooLate(state, lateBy)) circumstances.setBusy(id, after(at, lateBy));
+  if (queueDelay > 0 && isTooLate(state, queueDelay)) healthHistory.setBusy(id, addTime(at, queueDelay));
   if (health.controller !== undefined) return undefined;
   const isLeader = observed.role === "leader";
   if (!isLeader && !leaderStability.follows(id)) return undefined;
-  liveness.observe(at, id, { leads: isLeader, term: currentTerm, commitIndex, lastIndex: lastLogIndex(disk) });
+  liveness.observe(at, id, { isLeader, term: currentTerm, commitIndex, lastIndex: lastLogIndex(disk) });
   return leaderStability.observe(at, id, isLeader, currentTerm);
 }
 
@@ -218,14 +218,14 @@ export function checkUnchangedReplica(
   at: Micros,
   observed: ObservedState,
 ): boolean {
-  return observed.lateBy === 0 && liveness.observeAgain(at, id);
+  return observed.queueDelay === 0 && liveness.observeAgain(at, id);
 }
 
 /**
  * Why overload currently suspends Liveness and LeaderStability; otherwise empty. They apply again once a majority has
  * kept up for a whole liveness span.
  */
-export function whyOverloaded({ now }: ClusterView, { circumstances }: LivenessCheckers): string {
-  const span = micros(circumstances.longestTimeout * TIMEOUTS_IN_SPAN);
-  return circumstances.isTooBusy(now, timeBefore(now, span)) ? TOO_BUSY : "";
+export function whyOverloaded({ now }: ClusterView, { healthHistory }: LivenessCheckers): string {
+  const span = micros(healthHistory.longestTimeout * PROGRESS_WINDOW_IN_TIMEOUTS);
+  return healthHistory.isBlockedByOverload(now, timeBefore(now, span)) ? OVERLOAD_EXEMPTION : "";
 }

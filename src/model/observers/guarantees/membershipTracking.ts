@@ -11,7 +11,7 @@ import { countGuaranteedCopies } from "../../protocol/replication/quorumSizes.ts
 import type { GroundTruth } from "../groundTruth.ts";
 import { type DivergenceState, recordReplacedDisk } from "../leaderless/leaderlessDivergence.ts";
 import { itemsWritten, markLostWrites } from "../leaderless/leaderlessTruth.ts";
-import { endCalmPeriod } from "../leaderless/leaderlessVerdicts.ts";
+import { restartConvergenceDeadline } from "../leaderless/leaderlessVerdicts.ts";
 import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
 import { recheckAfterMembershipChange } from "../writes/writeDurability.ts";
 import { updateGuarantees, type Verdicts, withdrawGuarantees } from "./activeGuarantees.ts";
@@ -41,25 +41,25 @@ export function trackMembership(
  * The run without the replicas that have left, whose disks no longer count. Its `members` cannot be indexed by slot.
  */
 export function withoutDepartedReplicas(cluster: ClusterView): ClusterView {
-  return (cluster.group?.left.length ?? 0) === 0 ? cluster : { ...cluster, members: remainingReplicas(cluster) };
+  return (cluster.group?.departed.length ?? 0) === 0 ? cluster : { ...cluster, members: remainingReplicas(cluster) };
 }
 
-/** Updates `leastCopies` and the guarantees after the operator has announced a new membership. */
+/** Updates `minHolders` and the guarantees after the operator has announced a new membership. */
 function updateAfterAnnouncement(
   verdicts: Verdicts,
   cluster: ClusterView,
   hasGrown: boolean,
   unheardCount: number | undefined,
 ): void {
-  const { peers } = verdicts;
-  if (peers === undefined) return;
-  endCalmPeriod(peers, cluster.now);
+  const { leaderless } = verdicts;
+  if (leaderless === undefined) return;
+  restartConvergenceDeadline(leaderless, cluster.now);
   if (unheardCount !== undefined) {
     const writeQuorum = countGuaranteedCopies(currentClusterConfig(cluster));
-    const hasAllWrites = unheardCount < peers.leastCopies;
+    const hasAllWrites = unheardCount < leaderless.minHolders;
     // After a removal, every running replica has streamed every write that any of them had.
-    const guaranteedCopies = hasGrown ? peers.leastCopies + Number(hasAllWrites) : hasAllWrites ? writeQuorum : 0;
-    peers.leastCopies = Math.min(guaranteedCopies, writeQuorum);
+    const guaranteedCopies = hasGrown ? leaderless.minHolders + Number(hasAllWrites) : hasAllWrites ? writeQuorum : 0;
+    leaderless.minHolders = Math.min(guaranteedCopies, writeQuorum);
     if (guaranteedCopies === 0)
       withdrawGuarantees(verdicts, cluster, ["storage"], "a removed replica may have been the only one with a write");
   }
@@ -82,10 +82,10 @@ export function trackLeaderlessMembership(
   if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return [];
   const currentWorld = withoutDepartedReplicas(cluster);
   divergence.missing[slotOf(fact.replicaId)] = new Map();
-  divergence.gone = cluster.members.length - currentWorld.members.length;
+  divergence.removedCount = cluster.members.length - currentWorld.members.length;
   truth.slots = currentWorld.members.map(({ id }) => slotOf(id));
   recordReplacedDisk(divergence, currentWorld, fact.replicaId);
-  const { peers: writes } = truth;
+  const { leaderless: writes } = truth;
   return writes === undefined ? [] : itemsWritten(writes).flatMap((id) => markLostWrites(writes, currentWorld, id));
 }
 

@@ -34,11 +34,11 @@ export interface OperationEvent {
 export interface OperationListener {
   event(event: OperationEvent): void;
   /** Called at a restore, once every open operation has ended. The restored values count as "initial" from then on. */
-  restored(items: readonly Item[]): void;
+  onRestore(items: readonly Item[]): void;
   /** Called for every acknowledgement of the write `name`, even after its outcome was reported as unknown. */
   acknowledged?(name: string, at: Micros): void;
   /** Called when the write `original` is sent again as `name`. If the names differ, an invocation of `name` follows. */
-  retried?(original: string, name: string, step: RetryStep): void;
+  onRetry?(original: string, name: string, step: RetryStep): void;
 }
 
 /** Both events of an operation refer to the same object. */
@@ -54,9 +54,9 @@ export interface PendingOperation {
 /** The processes of one client. It needs a process for each operation that is open at the same time. */
 interface ClientProcesses {
   /** Numbers of the free processes, the smallest first. */
-  readonly free: number[];
+  readonly freeProcesses: number[];
   next: number;
-  readonly open: Map<number, PendingOperation>;
+  readonly openOperations: Map<number, PendingOperation>;
 }
 
 /** The unique name of a write, which reads of its value show too. `time` is the number of the attempt, from 1. */
@@ -76,7 +76,7 @@ function versionKey({ term, logIndex, stamp }: Version): string {
 interface WriteAttempts {
   count: number;
   /** Names of writes that have not produced a version yet, the newest last. */
-  readonly unmade: string[];
+  readonly unversioned: string[];
 }
 
 export class OperationRecorder {
@@ -101,7 +101,7 @@ export class OperationRecorder {
         this.#invoke(step);
         break;
       case "retried":
-        this.#listener.retried?.(writeName(step.original), writeName(step.requestId), step);
+        this.#listener.onRetry?.(writeName(step.original), writeName(step.requestId), step);
         break;
       case "stored":
         this.#writerOf(step.version, step.requestId);
@@ -131,18 +131,18 @@ export class OperationRecorder {
   }
 
   #restart(items: readonly Item[], at: Micros): void {
-    for (const [client, { open }] of this.#clients)
-      for (const [requestId, { name }] of [...open])
+    for (const [client, { openOperations }] of this.#clients)
+      for (const [requestId, { name }] of [...openOperations])
         this.#close({ client, at, requestId }, name === undefined ? "fail" : "info");
     this.#writeOf.clear();
     for (const { version } of items) this.#writeOf.set(versionKey(version), "initial");
-    this.#listener.restored(items);
+    this.#listener.onRestore(items);
   }
 
   #slotsOf(client: ClientId): ClientProcesses {
     let slots = this.#clients.get(client);
     if (slots === undefined) {
-      slots = { free: [], next: 0, open: new Map() };
+      slots = { freeProcesses: [], next: 0, openOperations: new Map() };
       this.#clients.set(client, slots);
     }
     return slots;
@@ -156,29 +156,29 @@ export class OperationRecorder {
     const key = versionKey(version);
     const recordedWriter = this.#writeOf.get(key);
     if (recordedWriter !== undefined) return recordedWriter;
-    const name = this.#attempts.get(requestId)?.unmade.pop() ?? writeName(requestId);
+    const name = this.#attempts.get(requestId)?.unversioned.pop() ?? writeName(requestId);
     this.#writeOf.set(key, name);
     return name;
   }
 
   #nextName({ requestId, isIndependent }: Invocation): string {
     if (!isIndependent) return writeName(requestId);
-    const attempts = this.#attempts.get(requestId) ?? { count: 0, unmade: [] };
+    const attempts = this.#attempts.get(requestId) ?? { count: 0, unversioned: [] };
     this.#attempts.set(requestId, attempts);
     attempts.count += 1;
     const name = writeName(requestId, attempts.count);
-    attempts.unmade.push(name);
+    attempts.unversioned.push(name);
     return name;
   }
 
   #invoke(step: Invocation): void {
     const { client, at, requestId, f, id } = step;
     const slots = this.#slotsOf(client);
-    const process = slots.free.shift() ?? slots.next;
+    const process = slots.freeProcesses.shift() ?? slots.next;
     if (process === slots.next) slots.next += 1;
     const name = f === "put" || f === "delete" ? this.#nextName(step) : undefined;
     const pending = { process, name, f, id, value: f === "put" ? (name ?? null) : null };
-    slots.open.set(requestId, pending);
+    slots.openOperations.set(requestId, pending);
     this.#listener.event({ client, type: "invoke", time: at, operation: pending, value: pending.value, step });
   }
 
@@ -187,27 +187,27 @@ export class OperationRecorder {
     // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
     // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
     const writer = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
-    const isOpenAttempt = this.#slotsOf(client).open.get(requestId)?.name === writer;
+    const isOpenAttempt = this.#slotsOf(client).openOperations.get(requestId)?.name === writer;
     this.#close(step, isOpenAttempt ? "ok" : "info");
     this.#listener.acknowledged?.(writer, at);
   }
 
   /** The result of a read: the name of the write that made the item, the ids of the items found, or null. */
-  #readResult({ found, version }: ReadAnswer): unknown {
-    if (version === undefined) return found ?? null;
+  #readResult({ foundIds, version }: ReadAnswer): unknown {
+    if (version === undefined) return foundIds ?? null;
     return isInitialVersion(version) ? "initial" : (this.#writeOf.get(versionKey(version)) ?? versionKey(version));
   }
 
   #close({ client, at, requestId }: Omit<ClientStep, "id">, type: Outcome, reply?: ReadAnswer): void {
     const slots = this.#slotsOf(client);
-    const pending = slots.open.get(requestId);
+    const pending = slots.openOperations.get(requestId);
     // This is a late answer to an operation whose outcome counted as unknown. Its process has ended.
     if (pending === undefined) return;
-    slots.open.delete(requestId);
+    slots.openOperations.delete(requestId);
     this.#resentRequestIds.delete(requestId);
     if (type !== "info") {
-      slots.free.push(pending.process);
-      slots.free.sort((a, b) => a - b);
+      slots.freeProcesses.push(pending.process);
+      slots.freeProcesses.sort((a, b) => a - b);
     }
     const value = reply === undefined ? pending.value : this.#readResult(reply);
     this.#listener.event({ client, type, time: at, operation: pending, value, step: reply });

@@ -30,7 +30,7 @@ export interface Invocation extends ClientStep {
 export interface ReadAnswer extends ClientStep {
   readonly kind: "answered";
   /** The ids that a search found. */
-  readonly found: readonly string[] | undefined;
+  readonly foundIds: readonly string[] | undefined;
   /** The version and the content that a read by id returned; undefined if the item does not exist. */
   readonly version: Version | undefined;
   readonly payload: ItemPayload | undefined;
@@ -78,11 +78,11 @@ export class OperationSteps {
       for (const effect of effects) if (effect.kind === "persist") this.#observeDisk(effect.change);
     },
     client: (id, record) => this.#observeClient(id, record),
-    restored: ({ items }, at) => {
+    onRestore: ({ items }, at) => {
       this.#reads.clear();
       this.#emit({ kind: "restored", at, items });
     },
-    sent: ({ message }) => {
+    onSend: ({ message }) => {
       if (message.kind !== "writeRequest") return;
       if (this.#sent.has(message))
         this.#emit({ kind: "repeated", requestId: message.requestId, id: message.operation.id });
@@ -121,8 +121,8 @@ export class OperationSteps {
 
   #observeRequest(client: ClientId, at: Micros, input: ClientRecord["input"], message: Message): void {
     if (input.kind === "ask") {
-      if (input.ask.kind === "write" && input.ask.retryOf !== undefined)
-        this.#retry(client, at, message, requestIdOf(client, input.ask.retryOf));
+      if (input.request.kind === "write" && input.request.retryOf !== undefined)
+        this.#retry(client, at, message, requestIdOf(client, input.request.retryOf));
       this.#invoke(client, at, message);
     } else if (input.kind === "retry") {
       if (isIndependentAttempt(message)) this.#invoke(client, at, message);
@@ -186,7 +186,8 @@ export class OperationSteps {
       id,
       client,
       at,
-      found: body?.answer.kind === "neighbours" ? body.answer.neighbours.map((neighbour) => neighbour.id) : undefined,
+      foundIds:
+        body?.answer.kind === "neighbours" ? body.answer.neighbours.map((neighbour) => neighbour.id) : undefined,
       version: item?.version,
       payload: item?.payload,
       answeredBy: reply && body ? (this.#listSources?.(reply) ?? [body.answeredBy]) : [],

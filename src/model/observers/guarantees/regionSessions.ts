@@ -25,11 +25,11 @@ export interface RegionSessions {
   readonly region: Region;
   readonly sessions: LeaderlessSessions;
   /** For each item id, the write that began last among the acknowledged writes that this region coordinated. */
-  readonly taken: Map<string, RequiredWrite>;
+  readonly latestWrites: Map<string, RequiredWrite>;
 }
 
 export function createRegionSessions({ regions }: ClusterConfig): readonly RegionSessions[] {
-  return regions.map((region) => ({ region, sessions: createLeaderlessSessions(), taken: new Map() }));
+  return regions.map((region) => ({ region, sessions: createLeaderlessSessions(), latestWrites: new Map() }));
 }
 
 export function regionOf(
@@ -49,7 +49,7 @@ export function recordRegionWrite(
   const region = regionOf(regions, requiredWrite.version.stamp?.coordinator);
   if (region === undefined) return;
   recordSessionWrite(region.sessions, client, id, requiredWrite);
-  keepLatestWrite(region.taken, id, requiredWrite);
+  keepLatestWrite(region.latestWrites, id, requiredWrite);
 }
 
 export const REGIONAL_NAMES = {
@@ -70,7 +70,7 @@ export function checkRegionAnswer(
   const region = regionOf(regions, answeredBy);
   const violations =
     region === undefined ? [] : checkSessionAnswer(region.sessions, truth, client, requestId, answeredVersion);
-  for (const { sessions } of regions) sessions.open.delete(requestId);
+  for (const { sessions } of regions) sessions.openReads.delete(requestId);
   return violations.map((violation) => ({
     ...violation,
     name: REGIONAL_NAMES[violation.name],

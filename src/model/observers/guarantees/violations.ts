@@ -4,7 +4,7 @@
  */
 
 import { nameOf, type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
-import { after, type Micros } from "../../../base/units.ts";
+import { addTime, type Micros } from "../../../base/units.ts";
 import type { Violation } from "../../checkers/checker.ts";
 import { describeVersion } from "../../checkers/describeVersion.ts";
 import type { LinearizabilityViolation } from "../../checkers/linearizability.ts";
@@ -26,11 +26,11 @@ import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
 import { isResurrected } from "../leaderless/leaderlessTruth.ts";
 import {
   checkConvergence,
-  endCalmPeriod,
   explainLongAbsence,
   recordGivenStamps,
   recordSettled,
   recordStamps,
+  restartConvergenceDeadline,
 } from "../leaderless/leaderlessVerdicts.ts";
 import { type Outbox, reportToAll } from "../viewOutbox.ts";
 import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
@@ -69,22 +69,28 @@ export function checkEverySecond(
   at: Micros,
 ): void {
   const { verdicts } = context;
-  if (verdicts.peers === undefined) return;
+  if (verdicts.leaderless === undefined) return;
   if (verdicts.withdrawals.clocks !== "") checkClocks(verdicts, cluster);
-  const absence = verdicts.withdrawals.absence || explainLongAbsence(verdicts.peers, cluster, at);
+  const absence = verdicts.withdrawals.absence || explainLongAbsence(verdicts.leaderless, cluster, at);
   const isSettled = divergence.missing.every(({ size }) => size === 0);
   if (
-    (isSettled && recordSettled(verdicts.peers, currentClusterConfig(cluster))) ||
+    (isSettled && recordSettled(verdicts.leaderless, currentClusterConfig(cluster))) ||
     absence !== verdicts.withdrawals.absence
   ) {
     verdicts.withdrawals.absence = absence;
     updateGuarantees(verdicts, cluster, cluster.now);
   }
-  const message = checkConvergence(verdicts.peers, divergence, cluster, at);
+  const message = checkConvergence(verdicts.leaderless, divergence, cluster, at);
   if (message === undefined) return;
   // Anti-entropy compares versions, so it cannot notice a corrupt record.
   const exemption = isSettled ? verdicts.withdrawals.logs : "";
-  reportViolation(context, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message }, exemption);
+  reportViolation(
+    context,
+    cluster,
+    at,
+    { name: "Convergence", since: verdicts.leaderless.undisturbedSince, message },
+    exemption,
+  );
 }
 
 /** Judges the versions of an item that a disk of a leaderless cluster holds from now on. */
@@ -94,13 +100,13 @@ export function checkHeldVersions(
   storedVersions: readonly StoredVersion[],
   at: Micros,
 ): void {
-  const { peers, linearizability } = context.verdicts;
-  if (peers === undefined) return;
-  recordStamps(peers, storedVersions);
-  endCalmPeriod(peers, at);
+  const { leaderless, linearizability } = context.verdicts;
+  if (leaderless === undefined) return;
+  recordStamps(leaderless, storedVersions);
+  restartConvergenceDeadline(leaderless, at);
   for (const { requestId, version, item } of storedVersions) {
     if (requestId !== 0 && item !== undefined)
-      reportNonLinearizable(context, cluster, at, linearizability.placed(requestId, version));
+      reportNonLinearizable(context, cluster, at, linearizability.recordVersion(requestId, version));
   }
 }
 
@@ -124,15 +130,15 @@ export function reportViolation(
   exemption = "",
 ): void {
   const { name, since, message, item } = anomaly;
-  const status = context.verdicts.standings.get(name);
+  const status = context.verdicts.statuses.get(name);
   if (status === undefined) return;
-  const { promisedSince } = status;
-  const isGuaranteed = exemption === "" && promisedSince !== undefined && since >= promisedSince;
+  const { guaranteedSince } = status;
+  const isGuaranteed = exemption === "" && guaranteedSince !== undefined && since >= guaranteedSince;
   const isFirst = status.count === 0 || (isGuaranteed && !status.brokenPromise);
   status.count += 1;
   if (isGuaranteed) status.brokenPromise = true;
   if (!isFirst) return;
-  status.excusedBy = isGuaranteed ? "" : reasonSince(status, since) || exemption;
+  status.exemption = isGuaranteed ? "" : reasonSince(status, since) || exemption;
   status.at = at;
   status.message = message;
   status.sequence = reportToAll(context.outbox, cluster, at, {
@@ -148,28 +154,28 @@ function establishedAt(violation: Violation, member: Member): Micros {
 }
 
 /** Why a violation is excused: every group contains an entry whose durability was not guaranteed. Otherwise empty. */
-function findViolationExemption({ looseCommits }: Verdicts, { groups = [] }: Violation): string {
-  const reasons = groups.map((group) => group.map((entry) => looseCommits.whyLoose(entry)).find(Boolean) ?? "");
+function findViolationExemption({ unsafeCommits }: Verdicts, { groups = [] }: Violation): string {
+  const reasons = groups.map((group) => group.map((entry) => unsafeCommits.whyUnsafe(entry)).find(Boolean) ?? "");
   return reasons.includes("") ? "" : (reasons[0] ?? "");
 }
 
 /** Why the write that an answer missed was not guaranteed to be durable; empty if it was, or if that is unknown. */
 function findMissedWriteExemption(
-  { looseCommits, standings, peers }: Verdicts,
-  { missed }: LinearizabilityViolation,
+  { unsafeCommits, statuses, leaderless }: Verdicts,
+  { missedWrite }: LinearizabilityViolation,
 ): string {
-  if (missed === undefined) return "";
-  if (peers !== undefined) {
-    const { version, firstEnd } = missed;
-    const status = standings.get("Linearizability");
+  if (missedWrite === undefined) return "";
+  if (leaderless !== undefined) {
+    const { version, firstEnd } = missedWrite;
+    const status = statuses.get("Linearizability");
     // Operations from a time without this guarantee may contradict later operations.
     const reasonAtStart = status === undefined ? "" : reasonSince(status, firstEnd);
-    return reasonAtStart || whyNotDurable(standings, { deletedAt: version === undefined ? firstEnd : undefined });
+    return reasonAtStart || whyNotDurable(statuses, { deletedAt: version === undefined ? firstEnd : undefined });
   }
-  if (missed.version !== undefined) return looseCommits.whyLoose(missed.version);
+  if (missedWrite.version !== undefined) return unsafeCommits.whyUnsafe(missedWrite.version);
   // A delete has no version by which it could be found: the first answer that showed it says when it was there.
-  const status = standings.get("AcknowledgedWritesKept");
-  return status === undefined ? "" : reasonAt(status, missed.firstEnd);
+  const status = statuses.get("AcknowledgedWritesKept");
+  return status === undefined ? "" : reasonAt(status, missedWrite.firstEnd);
 }
 
 /** Reports `violation`, if there is one: an answer that no single copy of the data could have given. */
@@ -200,9 +206,9 @@ export function checkReplica(
   effects: readonly Effect[],
   observed: ObservedState,
 ): void {
-  const { safety, health, looseCommits, standings, peers, withdrawals } = context.verdicts;
-  if (peers !== undefined) {
-    if (withdrawals.clocks !== "") recordGivenStamps(peers, member, at, effects, observed.lateBy > 0);
+  const { safety, health, unsafeCommits, statuses, leaderless, withdrawals } = context.verdicts;
+  if (leaderless !== undefined) {
+    if (withdrawals.clocks !== "") recordGivenStamps(leaderless, member, at, effects, observed.queueDelay > 0);
     return;
   }
   const { id: replicaId, incarnation, disk: log } = member;
@@ -210,28 +216,28 @@ export function checkReplica(
   if (!isQuiet) checkEffects(context, cluster, member, at, effects);
   const isSame =
     isQuiet &&
-    safety.showsTheSame(replicaId, incarnation, observed) &&
+    safety.hasSameRaftState(replicaId, incarnation, observed) &&
     checkUnchangedReplica(health, member, at, observed);
   const stabilityViolation = isSame ? undefined : checkLeadership(cluster, health, member, at, observed);
   if (stabilityViolation !== undefined)
-    reportViolation(context, cluster, at, stabilityViolation, stabilityViolation.excuse);
+    reportViolation(context, cluster, at, stabilityViolation, stabilityViolation.exemption);
   const livenessViolation =
     health.controller === undefined
       ? health.liveness.check(at)
       : health.controller.observeStep(cluster, member, effects, observed);
   if (livenessViolation !== undefined)
-    reportViolation(context, cluster, at, livenessViolation, livenessViolation.excuse);
+    reportViolation(context, cluster, at, livenessViolation, livenessViolation.exemption);
   if (isSame) return;
   if (safety.isUnchanged(replicaId, incarnation, observed, log)) return;
   // This comes before the checkers, which may find that an entry committed in this very event is missing elsewhere.
-  looseCommits.observe(at, replicaId, observed, log, standings.get("AcknowledgedWritesKept")?.withdrawnBy ?? "");
+  unsafeCommits.observe(at, replicaId, observed, log, statuses.get("AcknowledgedWritesKept")?.withdrawnBy ?? "");
   const previousCount = safety.violations.size;
   const { role, currentTerm, commitIndex, lastApplied } = observed;
   if (role === "leader") context.verdicts.coverage.hadLeader = true;
   safety.observe({ at, replicaId, incarnation, role, currentTerm, commitIndex, lastApplied, log, items: noItems });
   if (safety.violations.size === previousCount) return;
   for (const violation of [...safety.violations.values()].slice(previousCount)) {
-    const { verdict: name, what: message } = violation;
+    const { verdict: name, description: message } = violation;
     if (name === "StoreEqualsLog" || name === "QuorumReads") continue;
     const since = establishedAt(violation, member);
     reportViolation(
@@ -254,7 +260,7 @@ export function checkControllerEvent(context: CheckContext, cluster: ClusterView
     withdrawGuarantees(context.verdicts, cluster, ["storage"], "a leader stopped waiting for an in-sync follower");
   if (fact.kind === "leaderAppointed" && fact.cause === "down") context.verdicts.coverage.exercised.add("LeaseSafety");
   const violation = context.verdicts.health.controller?.observeEvent(cluster, event);
-  if (violation !== undefined) reportViolation(context, cluster, at, violation, violation.excuse);
+  if (violation !== undefined) reportViolation(context, cluster, at, violation, violation.exemption);
 }
 
 /** True for an event that only sends messages, as most events do. */
@@ -278,7 +284,7 @@ function checkEffects(
     recordAppend(health, at, member);
     for (const { requestId, term, index } of effect.change.entries) {
       if (requestId === 0) continue;
-      reportNonLinearizable(context, cluster, at, linearizability.placed(requestId, { term, logIndex: index }));
+      reportNonLinearizable(context, cluster, at, linearizability.recordVersion(requestId, { term, logIndex: index }));
     }
   }
 }
@@ -293,16 +299,16 @@ export function isAllowedResurrection(
   { config }: ClusterView,
   at: Micros,
 ): boolean {
-  return operation.kind === "delete" && at >= after(acknowledgedAt, tombstoneLifetime(config.cluster));
+  return operation.kind === "delete" && at >= addTime(acknowledgedAt, tombstoneLifetime(config.cluster));
 }
 
 /** Reports an item that is there in spite of its acknowledged delete. Call this when versions of `id` may have met. */
 export function checkDeleted(context: CheckContext, cluster: ClusterView, at: Micros, id: string): void {
   const { truth, verdicts } = context;
-  const latest = truth.truth.get(id);
+  const latest = truth.latestById.get(id);
   const { write, item } = latest ?? {};
-  if (latest === undefined || write === undefined || item !== undefined || write.lost) return;
-  if (verdicts.peers?.cameBack.has(write.requestId) !== false) return;
+  if (latest === undefined || write === undefined || item !== undefined || write.isLost) return;
+  if (verdicts.leaderless?.resurrected.has(write.requestId) !== false) return;
   if (!isResurrected(cluster, write, (returnedVersion) => compareToTruth(truth, id, returnedVersion, latest) < 0))
     return;
   reportResurrection(context, cluster, at, write);
@@ -315,7 +321,7 @@ export function reportResurrection(
   at: Micros,
   write: AcknowledgedWrite,
 ): void {
-  context.verdicts.peers?.cameBack.add(write.requestId);
+  context.verdicts.leaderless?.resurrected.add(write.requestId);
   const { operation, version, acknowledgedAt: since } = write;
   const { id: item } = operation;
   const message = `${quoteIfAmbiguous(item)} has reappeared. Its deletion was acknowledged as ${describeVersion(version)}.`;
@@ -335,17 +341,17 @@ export function reportLostWrite(
   const { operation, version, acknowledgedAt: since } = write;
   for (const slot of holdersOf(truth, write)) verdicts.lostFrom.add(slot);
   verdicts.lastLost = write;
-  const removed = (truth.peers === undefined ? cluster.members : []).filter(
+  const removed = (truth.leaderless === undefined ? cluster.members : []).filter(
     ({ id }) => !truth.slots.includes(slotOf(id)) && isHeldBy(write, slotOf(id)),
   );
   const removalText =
     removed.length === 0 ? "" : ` with the removal of ${removed.map(({ id }) => nameOf(id)).join(" and ")}`;
   const winner = to === undefined ? removalText : ` to ${describeVersion(to)}`;
   const message = `${labelOf(operation)}, acknowledged as ${describeVersion(version)}, is lost${winner}.`;
-  const writtenAt = truth.peers?.began.get(write.requestId);
+  const writtenAt = truth.leaderless?.startTimes.get(write.requestId);
   const deletedAt = operation.kind === "delete" ? since : undefined;
   const exemption =
-    verdicts.looseCommits.whyLoose(version) || whyNotDurable(verdicts.standings, { writtenAt, deletedAt });
+    verdicts.unsafeCommits.whyUnsafe(version) || whyNotDurable(verdicts.statuses, { writtenAt, deletedAt });
   if (operation.kind === "delete") {
     reportViolation(context, cluster, at, { name: "DeletedStaysDeleted", since, message }, exemption);
   }
@@ -360,11 +366,11 @@ export function reportDirtyReads(
   undone: readonly Entry[],
   at: Micros,
 ): void {
-  const { readVersions, looseCommits, coverage } = context.verdicts;
+  const { readVersions, unsafeCommits, coverage } = context.verdicts;
   if (readVersions.mayHaveForgotten(undone)) coverage.skipped.add("NoDirtyReads");
   for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(itemId)} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
-    reportViolation(context, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
+    reportViolation(context, cluster, at, { name: "NoDirtyReads", since, message }, unsafeCommits.whyUnsafe(version));
   }
 }
 
@@ -376,21 +382,21 @@ export function verdictsOf(
 ): readonly Verdict[] {
   const overloadReason = whyOverloaded(cluster, verdicts.health);
   return VERDICT_NAMES.flatMap((name) => {
-    const status = verdicts.standings.get(name);
+    const status = verdicts.statuses.get(name);
     if (status === undefined) return [];
-    const { excusedBy, brokenPromise, at, sequence } = status;
+    const { exemption, brokenPromise, at, sequence } = status;
     const dependsOnHealth = name === "Liveness" || name === "LeaderStability";
     const currentReason = status.withdrawnBy || (dependsOnHealth ? overloadReason : "");
-    const withdrawnBy = excusedBy === "" ? currentReason : excusedBy;
+    const withdrawnBy = exemption === "" ? currentReason : exemption;
     const verdict = { name, promised: currentReason === "", withdrawnBy, brokenPromise, at, sequence };
-    const unrepaired = name === "Convergence" && status.count === 0 ? verdicts.peers?.unrepaired : undefined;
+    const unrepaired = name === "Convergence" && status.count === 0 ? verdicts.leaderless?.unrepaired : undefined;
     if (unrepaired !== undefined)
       return [{ ...verdict, ...unrepaired, count: 1, withdrawnBy: reasonSince(status, unrepaired.at) }];
     if (name !== "AcknowledgedWritesKept") return [{ ...verdict, count: status.count, message: status.message }];
     const holders = new Set([...verdicts.lostFrom, ...holdersOfAll(truth, doomed)]);
     const heldBy = [...holders].sort((a, b) => a - b).map((slot) => replicaId(slot + 1));
     const isOver = count > doomed.size;
-    const { needed, operation } = [...doomed].at(-1) ?? verdicts.lastLost ?? {};
+    const { requiredAcks, operation } = [...doomed].at(-1) ?? verdicts.lastLost ?? {};
     const removed = operation?.kind === "delete" ? operation.id : undefined;
     const lossText = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
     const message = [lossText, status.message].filter((text) => text !== "").join(" ");
@@ -400,7 +406,7 @@ export function verdictsOf(
         count: status.count === 0 && cluster.controller === undefined ? 0 : count,
         message,
         heldBy,
-        needed,
+        requiredAcks,
       },
     ];
   });

@@ -22,43 +22,44 @@ import { listFirst, MAX_LISTED_RECORDS, readEntry, readItem, readMessage, readSt
 function findMessage(
   state: ClusterState,
   at: Micros,
-  { flight, from, to, sentAt }: MessageIdentity,
-): Partial<Pick<Inspection, "message" | "fate">> {
-  if (sentAt > at || (sentAt === at && flight >= state.nextFlight)) return { fate: { kind: "unsent" } };
+  { messageId, from, to, sentAt }: MessageIdentity,
+): Partial<Pick<Inspection, "message" | "outcome">> {
+  if (sentAt > at || (sentAt === at && messageId >= state.nextFlight)) return { outcome: { kind: "unsent" } };
   const matches = (input: QueuedInput): input is InFlightMessage =>
     input.kind === "message" &&
-    input.id === flight &&
+    input.id === messageId &&
     input.from === from &&
     input.to === to &&
     input.sentAt === sentAt;
   const queued = state.queue.unordered().find(matches);
-  if (queued) return { message: readMessage(queued.message), fate: { kind: "inFlight", at: queued.deliverAt } };
+  if (queued) return { message: readMessage(queued.message), outcome: { kind: "inFlight", at: queued.deliverAt } };
   const lostMessage = monitorOf(state).lostFlights.find(matches);
   if (lostMessage === undefined) return {};
   return {
     message: readMessage(lostMessage.message),
-    fate: { kind: lostMessage.lostAt > at ? "doomed" : "lost", at: lostMessage.lostAt },
+    outcome: { kind: lostMessage.lostAt > at ? "doomed" : "lost", at: lostMessage.lostAt },
   };
 }
 
-function listStored({ entries, peerDisk }: Disk): RecordList {
-  if (peerDisk === undefined)
+function listStored({ entries, leaderlessDisk }: Disk): RecordList {
+  if (leaderlessDisk === undefined)
     return { records: entries.slice(-MAX_LISTED_RECORDS).reverse().map(readEntry), total: entries.length };
-  const versions = [...peerDisk.versions.values()].flat().sort((a, b) => compareVersions(b.version, a.version));
+  const versions = [...leaderlessDisk.versions.values()].flat().sort((a, b) => compareVersions(b.version, a.version));
   return listFirst(versions, readStored);
 }
 
 function listQueue(state: ClusterState, member: Member): RecordList {
-  const { peerDisk } = member.disk;
-  if (peerDisk !== undefined) return listFirst(peerDisk.hints, ({ stored, to }) => ({ ...readStored(stored), to }));
+  const { leaderlessDisk } = member.disk;
+  if (leaderlessDisk !== undefined)
+    return listFirst(leaderlessDisk.hints, ({ stored, to }) => ({ ...readStored(stored), to }));
   const leader = leadingMember(state, monitorOf(state).lastLeader);
   const total = queueDepthOf(leader, member);
   return { ...listFirst(leader && total > 0 ? leader.disk.entries.slice(-total) : [], readEntry), total };
 }
 
-function findOwnVersion({ peerDisk, snapshot }: Disk, id: string | undefined): DataRecord | undefined {
-  if (peerDisk === undefined || id === undefined) return undefined;
-  const records = peerDisk.versions.get(id)?.map(readStored);
+function findOwnVersion({ leaderlessDisk, snapshot }: Disk, id: string | undefined): DataRecord | undefined {
+  if (leaderlessDisk === undefined || id === undefined) return undefined;
+  const records = leaderlessDisk.versions.get(id)?.map(readStored);
   return (records ?? snapshot.items.filter((item) => item.id === id).map(readItem)).at(-1);
 }
 
@@ -88,7 +89,7 @@ export function inspect(
   knownContents?: MessageContents,
 ): Inspection {
   const address = target.kind === "replica" ? target.replicaId : target.to;
-  const { message = knownContents, fate } = target.kind === "message" ? findMessage(state, at, target) : {};
+  const { message = knownContents, outcome } = target.kind === "message" ? findMessage(state, at, target) : {};
   const member = state.members.find(({ id }) => id === address);
   const client = state.clients.find(({ id }) => id === address);
   const process = member?.alive === false ? "down" : member?.conditions.paused ? "paused" : "up";
@@ -98,9 +99,12 @@ export function inspect(
     address,
     process: address === CONTROLLER ? (state.controller?.status ?? "down") : process,
     replica: member && readReplica(state, member, message),
-    client: client && { believedLeader: client.believedLeader, awaited: client.open.map(({ requestId }) => requestId) },
+    client: client && {
+      believedLeader: client.believedLeader,
+      awaited: client.openOperations.map(({ requestId }) => requestId),
+    },
     assignment: state.controller?.assignment,
     message,
-    fate,
+    outcome,
   };
 }

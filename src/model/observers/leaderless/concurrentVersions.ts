@@ -38,15 +38,15 @@ export function versionsOnDisks({
     else if (!existing.heldBy.includes(holder)) existing.heldBy.push(holder);
   };
   for (const { id, disk } of members) {
-    for (const storedVersions of disk.peerDisk?.versions.values() ?? [])
+    for (const storedVersions of disk.leaderlessDisk?.versions.values() ?? [])
       for (const stored of storedVersions) addHolder(stored, id);
-    for (const { stored } of disk.peerDisk?.hints ?? []) addHolder(stored, id);
+    for (const { stored } of disk.leaderlessDisk?.hints ?? []) addHolder(stored, id);
   }
   return versionsById;
 }
 
 /** The versions of an item that no other of its versions replaces, the earliest stamp first. */
-export function unreconciled(versions: readonly ConcurrentVersion[]): readonly ConcurrentVersion[] {
+export function keepConcurrent(versions: readonly ConcurrentVersion[]): readonly ConcurrentVersion[] {
   const noVersions: readonly StoredVersion[] = [];
   const stay = versions.reduce((merged, { stored }) => mergeVersion(merged, stored, "siblings"), noVersions);
   return stay.flatMap((stored) => versions.find((version) => version.stored === stored) ?? []);
@@ -60,7 +60,7 @@ export interface ConflictedItem {
   /** The text that is least like the newest one, and the newest; only the newest if all texts and prices agree. */
   readonly texts: readonly StoredVersion[];
   /** Cosine similarity of the two texts; 1 if there is only one. */
-  readonly likeness: number;
+  readonly similarity: number;
   /** True if the user or a script wrote one of the versions. */
   readonly isOwn: boolean;
 }
@@ -70,12 +70,12 @@ function cosineSimilarity(a: Item, b: Item): number {
   return a.embedding.values.reduce((sum, value, index) => sum + value * (values[index] ?? 0), 0);
 }
 
-function textsOf(versions: readonly ConcurrentVersion[]): Pick<ConflictedItem, "texts" | "likeness"> {
+function textsOf(versions: readonly ConcurrentVersion[]): Pick<ConflictedItem, "texts" | "similarity"> {
   const writtenItems = versions.flatMap(({ stored }) =>
     stored.item === undefined ? [] : [{ stored, item: stored.item }],
   );
   const newest = writtenItems.at(-1);
-  if (newest === undefined) return { texts: [], likeness: 1 };
+  if (newest === undefined) return { texts: [], similarity: 1 };
   let leastSimilar: StoredVersion | undefined;
   let lowestSimilarity = 1;
   for (const { stored, item } of writtenItems) {
@@ -90,7 +90,7 @@ function textsOf(versions: readonly ConcurrentVersion[]): Pick<ConflictedItem, "
   }
   return {
     texts: leastSimilar === undefined ? [newest.stored] : [leastSimilar, newest.stored],
-    likeness: lowestSimilarity,
+    similarity: lowestSimilarity,
   };
 }
 
@@ -105,7 +105,7 @@ export function listConflictedItems(
   const ownRequests = new Set(writes.map(({ requestId }) => requestId));
   const conflicts = [...versionsById].flatMap(([id, itemVersions]): readonly ConflictedItem[] => {
     if (itemVersions.length < 2) return [];
-    const versions = unreconciled(itemVersions);
+    const versions = keepConcurrent(itemVersions);
     const isOwn = versions.some(({ stored }) => ownRequests.has(stored.requestId));
     return versions.length < 2 ? [] : [{ id, versions, isOwn, ...textsOf(versions) }];
   });
@@ -113,7 +113,9 @@ export function listConflictedItems(
   return conflicts.sort((a, b) => {
     const [version, newestOfB] = [newest(a), newest(b)];
     const isLater = version === undefined || newestOfB === undefined ? 0 : compareVersions(newestOfB, version);
-    return Number(b.isOwn) - Number(a.isOwn) || b.texts.length - a.texts.length || a.likeness - b.likeness || isLater;
+    return (
+      Number(b.isOwn) - Number(a.isOwn) || b.texts.length - a.texts.length || a.similarity - b.similarity || isLater
+    );
   });
 }
 
@@ -127,7 +129,7 @@ export function versionText({ item, version: { stamp }, requestId }: StoredVersi
 /** The first conflict between the two sides of the current partition; undefined if there is none. */
 function findPartitionConflict(cluster: ClusterView, at: Micros): PartitionConflict | undefined {
   const { links, partitionedAt } = cluster.network;
-  const isDisconnected = (from: ReplicaId, to: ReplicaId) => links.get(linkKey(from, to))?.cut === true;
+  const isDisconnected = (from: ReplicaId, to: ReplicaId) => links.get(linkKey(from, to))?.isDisconnected === true;
   for (const { id, versions, texts } of listConflictedItems(versionsOnDisks(cluster), cluster)) {
     const [earlierText, laterText] = texts.map(versionText);
     if (earlierText === undefined || laterText === undefined || !isDisconnected(earlierText.writer, laterText.writer))
@@ -148,6 +150,6 @@ export function conflictAfter(
 ): PartitionConflict | undefined {
   if (hasEffect({ kind }, "disconnect")) return undefined;
   if (kind !== "heal") return previous;
-  const isPartitioned = [...cluster.network.links.values()].some(({ cut }) => cut);
+  const isPartitioned = [...cluster.network.links.values()].some(({ isDisconnected }) => isDisconnected);
   return isPartitioned ? findPartitionConflict(cluster, at) : previous;
 }

@@ -2,7 +2,7 @@
  * The outcomes of a conflict between writes of one item, which a leaderless cluster can have. Each conflict rule has an
  * outcome: the versions that stay, and the answers to searches for each of the written texts.
  */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import { itemIdOf, updateVisibleItems, visibleItems } from "../../leaderless/versionStore.ts";
 import type { Embedding, Item } from "../../protocol/item.ts";
@@ -14,8 +14,8 @@ import { findNearest } from "../../vector/exactSearch.ts";
 import {
   type ConcurrentVersion,
   type ConflictedItem,
+  keepConcurrent,
   listConflictedItems,
-  unreconciled,
   versionsOnDisks,
   versionText,
 } from "./concurrentVersions.ts";
@@ -39,17 +39,17 @@ function storeWithout(
   conflictedIds: ReadonlySet<string>,
 ): ItemStore {
   const [first, ...otherSnapshots] = new Set(members.map(({ disk }) => disk.snapshot));
-  const store = createItemStore(present(first, "a replica"));
+  const store = createItemStore(assertDefined(first, "a replica"));
   for (const { items } of otherSnapshots)
     for (const item of items) if (!store.items.has(item.id)) replaceItem(store, item.id, item);
   for (const { disk } of members) {
-    for (const id of disk.peerDisk?.versions.keys() ?? []) {
+    for (const id of disk.leaderlessDisk?.versions.keys() ?? []) {
       if (!conflictedIds.has(id))
         updateVisibleItems(
           store,
           id,
           [],
-          versionsKeptUnder("lastWrite", unreconciled(versionsById.get(id) ?? [])),
+          versionsKeptUnder("lastWrite", keepConcurrent(versionsById.get(id) ?? [])),
           "lastWrite",
         );
     }
@@ -63,7 +63,7 @@ function answerOf(store: ItemStore, query: Embedding, k: number): readonly Found
       id: itemIdOf(id),
       payload,
       version,
-      isByChance: modelOf(embedding) !== modelOf(query),
+      isCrossModelMatch: modelOf(embedding) !== modelOf(query),
     }),
   );
 }
@@ -101,11 +101,11 @@ function outcomesOf(
       const keptItems = visibleItems(versionsKeptUnder(rule, versions), rule);
       return {
         rule,
-        shown: keptItems,
+        visibleItems: keptItems,
         // Rounding can change the mean of equal vectors.
         isMixed: hasDifferentVectors && keptItems.some((item) => !isWritten(item, versions)),
         answers: texts.flatMap(({ item }) => (item === undefined ? [] : [answerOf(store, item.embedding, k)])),
-        own: ownAnswer,
+        userResult: ownAnswer,
       };
     });
   });
@@ -149,7 +149,7 @@ function titleOf({ id, versions }: ConflictedItem): string {
 export function conflictsIn(state: ClusterState, id?: string, query?: Embedding, preferredId?: string): Conflicts {
   const versionsById = versionsOnDisks(state);
   const conflicts = listConflictedItems(versionsById, state);
-  if (conflicts.length === 0) return { items: [], shown: undefined };
+  if (conflicts.length === 0) return { items: [], selected: undefined };
   const store = storeWithout(state, versionsById, new Set(conflicts.map((item) => item.id)));
   const { k } = state.config.workload;
   const requestedConflicts = conflicts.filter((item) => item.id === id);
@@ -162,7 +162,7 @@ export function conflictsIn(state: ClusterState, id?: string, query?: Embedding,
   );
   const differences = itemOutcomes.map(({ item, outcomes }) => countDifferentResults(item.id, outcomes));
   const mostDifferent = itemOutcomes[differences.indexOf(Math.max(...differences))];
-  const { item: chosenItem, outcomes } = present(mostDifferent, "an outcome of a conflict");
+  const { item: chosenItem, outcomes } = assertDefined(mostDifferent, "an outcome of a conflict");
   const conflict: ItemConflict = {
     id: chosenItem.id,
     versions: chosenItem.versions.toReversed(),
@@ -177,6 +177,6 @@ export function conflictsIn(state: ClusterState, id?: string, query?: Embedding,
     items: conflicts
       .filter((item) => listedConflicts.includes(item))
       .map((item) => ({ id: item.id, title: titleOf(item) })),
-    shown: conflict,
+    selected: conflict,
   };
 }

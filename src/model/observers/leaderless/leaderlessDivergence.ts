@@ -3,7 +3,7 @@
  * it.
  */
 import { type ReplicaId, slotOf } from "../../../base/ids.ts";
-import { between, earlier, later, type Micros, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, minTime, timeBetween, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { Member } from "../../cluster/world.ts";
 import { leafOf, RANGES } from "../../leaderless/merkleTree.ts";
@@ -37,26 +37,26 @@ export interface DivergenceState {
   /** For each replica, the items of which it lacks the newest version, each with the time of the oldest missed write. */
   readonly missing: Map<string, Micros>[];
   /** The number of removed replicas, which count as neither up to date nor behind. */
-  gone: number;
+  removedCount: number;
   /** Ids of the items written last, in the order in which they were first written. */
-  written: readonly string[];
+  recentItemIds: readonly string[];
   /** The initial data, which a wiped disk lacks too. */
-  readonly beginning: Snapshot;
+  readonly initialSnapshot: Snapshot;
 }
 
 /** The state before the first write, in which no replica lacks anything. */
 export function createDivergenceState(replicaCount: number, initialSnapshot: Snapshot): DivergenceState {
   const missing = Array.from({ length: replicaCount }, () => new Map<string, Micros>());
-  return { newest: new Map(), missing, gone: 0, written: [], beginning: initialSnapshot };
+  return { newest: new Map(), missing, removedCount: 0, recentItemIds: [], initialSnapshot };
 }
 
 /** The newest version of an item on a disk: "start" for the initial version, undefined if the disk has none. */
 function newestOnDisk(
-  { disk: { peerDisk, snapshot } }: Member,
+  { disk: { leaderlessDisk, snapshot } }: Member,
   id: string,
   initialSnapshot: Snapshot,
 ): StoredVersion | "start" | undefined {
-  const storedVersions = peerDisk?.versions.get(id);
+  const storedVersions = leaderlessDisk?.versions.get(id);
   if (storedVersions !== undefined) return storedVersions[storedVersions.length - 1];
   return snapshot === initialSnapshot && isInitialItem(initialSnapshot, id) ? "start" : undefined;
 }
@@ -108,7 +108,8 @@ export function recordHeldVersions(
       since: at,
       replaced: replacedWrites,
     });
-    if (!divergence.written.includes(id)) divergence.written = [...divergence.written, id].slice(-MAX_RECENT_ITEMS);
+    if (!divergence.recentItemIds.includes(id))
+      divergence.recentItemIds = [...divergence.recentItemIds, id].slice(-MAX_RECENT_ITEMS);
   } else if (knownNewest !== undefined && (newestStored === undefined || comparison < 0)) {
     // If no disk has the newest version any more, as after a forgotten delete, the newest of the rest takes its place.
     isWithdrawn = findNewest(divergence, members, id, at);
@@ -122,14 +123,14 @@ export function recordHeldVersions(
 
 /** Finds the newest version of an item on all disks. Returns true if that version has changed. */
 function findNewest(
-  { newest, beginning }: DivergenceState,
+  { newest, initialSnapshot }: DivergenceState,
   members: ClusterView["members"],
   id: string,
   at: Micros,
 ): boolean {
   let newestStored: StoredVersion | undefined;
   for (const member of members) {
-    const memberNewest = newestOnDisk(member, id, beginning);
+    const memberNewest = newestOnDisk(member, id, initialSnapshot);
     if (memberNewest === undefined || memberNewest === "start") continue;
     if (newestStored === undefined || compareVersions(memberNewest.version, newestStored.version) > 0)
       newestStored = memberNewest;
@@ -151,15 +152,16 @@ function findOldestMissedWrite(newestStored: StoredVersion | "start" | undefined
 
 /** Updates if a replica lacks an item's newest version. An item that is already listed keeps its time. */
 function updateMissing(
-  { missing, newest, beginning }: DivergenceState,
+  { missing, newest, initialSnapshot }: DivergenceState,
   members: readonly Member[],
   member: Member,
   id: string,
 ): void {
   const missingItems = missing[slotOf(member.id)];
   const knownNewest = newest.get(id);
-  const newestStored = newestOnDisk(member, id, beginning);
-  const isHeldElsewhere = () => members.some((otherMember) => newestOnDisk(otherMember, id, beginning) !== undefined);
+  const newestStored = newestOnDisk(member, id, initialSnapshot);
+  const isHeldElsewhere = () =>
+    members.some((otherMember) => newestOnDisk(otherMember, id, initialSnapshot) !== undefined);
   if (isUpToDate(newestStored, knownNewest, isHeldElsewhere)) missingItems?.delete(id);
   else if (!missingItems?.has(id))
     missingItems?.set(id, knownNewest === undefined ? ZERO : findOldestMissedWrite(newestStored, knownNewest).since);
@@ -171,14 +173,14 @@ export function recordReplacedDisk(
   { members, now }: Pick<ClusterView, "members" | "now">,
   replica: ReplicaId,
 ): void {
-  const { newest, beginning } = divergence;
+  const { newest, initialSnapshot } = divergence;
   for (const id of [...newest.keys()]) {
     findNewest(divergence, members, id, now);
     for (const member of members) updateMissing(divergence, members, member, id);
   }
-  divergence.written = divergence.written.filter((id) => newest.has(id));
-  if (members.find(({ id }) => id === replica)?.disk.snapshot === beginning) return;
-  for (const { id } of beginning.items) {
+  divergence.recentItemIds = divergence.recentItemIds.filter((id) => newest.has(id));
+  if (members.find(({ id }) => id === replica)?.disk.snapshot === initialSnapshot) return;
+  for (const { id } of initialSnapshot.items) {
     if (newest.has(id)) continue;
     for (const member of members) {
       // An item that no replica has any more is missing on none.
@@ -189,31 +191,32 @@ export function recordReplacedDisk(
 }
 
 /** The age of the oldest write that a replica has missed, and the number of items whose newest version it lacks. */
-export function behindBy(
+export function measureDivergence(
   { missing }: DivergenceState,
   { id, addedAt }: Member,
   now: Micros,
 ): { readonly lag: Micros; readonly entries: number } {
   const missingItems = missing[slotOf(id)];
   let oldest = now;
-  for (const missingSince of missingItems?.values() ?? []) oldest = earlier(oldest, missingSince);
-  return { lag: oldest === now ? ZERO : between(later(oldest, addedAt), now), entries: missingItems?.size ?? 0 };
+  for (const missingSince of missingItems?.values() ?? []) oldest = minTime(oldest, missingSince);
+  return { lag: oldest === now ? ZERO : timeBetween(maxTime(oldest, addedAt), now), entries: missingItems?.size ?? 0 };
 }
 
-function countUpToDateReplicas({ missing, gone }: DivergenceState, id: string): number {
-  return missing.filter((missingItems) => !missingItems.has(id)).length - gone;
+function countUpToDateReplicas({ missing, removedCount }: DivergenceState, id: string): number {
+  return missing.filter((missingItems) => !missingItems.has(id)).length - removedCount;
 }
 
 function itemStatusOf(divergence: DivergenceState, { id: replica, disk }: Member, id: string): ItemStatus {
-  const storedVersions = disk.peerDisk?.versions.get(id) ?? [];
+  const storedVersions = disk.leaderlessDisk?.versions.get(id) ?? [];
   if (storedVersions.length > 1) return "conflict";
   if (divergence.missing[slotOf(replica)]?.has(id) !== true) {
-    return countUpToDateReplicas(divergence, id) === divergence.missing.length - divergence.gone
+    return countUpToDateReplicas(divergence, id) === divergence.missing.length - divergence.removedCount
       ? "everywhere"
       : "newest";
   }
   const isPresent =
-    storedVersions.length > 0 || (disk.snapshot === divergence.beginning && isInitialItem(divergence.beginning, id));
+    storedVersions.length > 0 ||
+    (disk.snapshot === divergence.initialSnapshot && isInitialItem(divergence.initialSnapshot, id));
   return isPresent ? "outdated" : "missing";
 }
 
@@ -223,12 +226,12 @@ export function leaderlessFrame(divergence: DivergenceState, member: Member): Le
   const ranges = new Array<boolean>(RANGES).fill(true);
   for (const id of missingItems.keys()) ranges[Math.floor(leafOf(id) / RANGES)] = false;
   const hints = new Map<ReplicaId, number>();
-  for (const { to } of member.disk.peerDisk?.hints ?? []) hints.set(to, (hints.get(to) ?? 0) + 1);
+  for (const { to } of member.disk.leaderlessDisk?.hints ?? []) hints.set(to, (hints.get(to) ?? 0) + 1);
   return {
-    lacks: missingItems.size,
+    staleItemCount: missingItems.size,
     ranges,
     hints: [...hints].map(([to, count]) => ({ to, count })).sort((a, b) => a.to - b.to),
-    standings: divergence.written.map((id) => itemStatusOf(divergence, member, id)),
+    itemStatuses: divergence.recentItemIds.map((id) => itemStatusOf(divergence, member, id)),
   };
 }
 
@@ -236,16 +239,16 @@ export function leaderlessFrame(divergence: DivergenceState, member: Member): Le
 export function writtenItems(
   divergence: DivergenceState,
   { workload: { catalogue } }: Pick<ClusterView, "workload">,
-  { truth }: GroundTruth,
+  { latestById }: GroundTruth,
 ): readonly WrittenItem[] {
-  return divergence.written.flatMap((id) => {
+  return divergence.recentItemIds.flatMap((id) => {
     const newest = divergence.newest.get(id);
     if (newest === undefined) return [];
     const { version, item } = newest;
     const payload = item?.payload ?? catalogue.find((catalogueItem) => catalogueItem.id === id)?.drafts[0]?.payload;
-    const last = truth.get(id)?.write;
+    const last = latestById.get(id)?.write;
     // A lost write may come back with a message that was under way.
-    const isOverwritten = last?.lost === true && compareVersions(last.version, version) !== 0;
+    const isOverwritten = last?.isLost === true && compareVersions(last.version, version) !== 0;
     const isDeleted = item === undefined;
     return [
       {
@@ -253,7 +256,7 @@ export function writtenItems(
         name: payload?.name ?? id,
         version,
         isDeleted,
-        copies: countUpToDateReplicas(divergence, id),
+        replicaCount: countUpToDateReplicas(divergence, id),
         isOverwritten,
       },
     ];

@@ -3,7 +3,7 @@
 import { isClient } from "../../../base/ids.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import { modelUsedBy, type Workload } from "../../client/workload.ts";
-import { readReplicas } from "../../leaderless/quorums.ts";
+import { listReadReplicas } from "../../leaderless/quorums.ts";
 import type { LeaderlessState } from "../../leaderless/state.ts";
 import { clusterOfSize } from "../../protocol/config/effectiveConfig.ts";
 import type { Version } from "../../protocol/item.ts";
@@ -37,11 +37,11 @@ function changesIn(effects: readonly Effect[], disk: LeaderlessDisk | undefined)
 
 /** The last write among `versions` that `replica` has stamped since its last start; undefined if there is none. */
 function findLatestOwnWrite(
-  { id, life }: LeaderlessState,
+  { id, startedAt }: LeaderlessState,
   versions: readonly StoredVersion[],
 ): StoredVersion | undefined {
   const countOf = ({ version: { stamp } }: StoredVersion) =>
-    stamp?.coordinator === id && stamp.life === life ? stamp.count : -1;
+    stamp?.coordinator === id && stamp.life === startedAt ? stamp.count : -1;
   const countedVersions = versions.filter((version) => countOf(version) > 0);
   return countedVersions.sort((a, b) => countOf(b) - countOf(a))[0];
 }
@@ -72,7 +72,7 @@ function modelsIn(
     const queryModel = modelUsedBy(workload, effect.to);
     let otherCount = 0;
     for (const { embedding } of store.items.values()) if (modelOf(embedding) !== queryModel) otherCount += 1;
-    return { asked: queryModel, others: otherCount, items: store.items.size };
+    return { queryModel, otherModelCount: otherCount, items: store.items.size };
   }
   return undefined;
 }
@@ -90,8 +90,8 @@ export function leaderlessEffectsOf(
   const hasReply = effects.some((effect) => effect.kind === "send" && effect.message.kind === "clientReply");
   if (changed.length === 0 && stampedWrite === undefined && !hasReply) return undefined;
   const models = modelsIn(effects, replica, workload);
-  const cluster = clusterOfSize(replica.config, readReplicas(replica.config).length);
-  return { cluster, changed, ...(stampedWrite && { took: stampedWrite }), ...(models && { models }) };
+  const cluster = clusterOfSize(replica.config, listReadReplicas(replica.config).length);
+  return { cluster, changed, ...(stampedWrite && { stampedWrite }), ...(models && { models }) };
 }
 
 /** Written versions in a message, without the initial data; undefined for other kinds of messages. */

@@ -34,15 +34,15 @@ export class LeaderlessMirror implements ReplicaMirror {
     return this.#lastDiskVersions.keys();
   }
 
-  follow({ incarnation, disk: { peerDisk }, status }: Member): boolean {
-    if (incarnation !== this.#incarnation || peerDisk === undefined) return false;
-    const isSameRule = peerDisk.rule === this.#rule;
-    this.#rule = peerDisk.rule;
-    for (const [id, storedVersions] of peerDisk.versions) {
+  syncWith({ incarnation, disk: { leaderlessDisk }, status }: Member): boolean {
+    if (incarnation !== this.#incarnation || leaderlessDisk === undefined) return false;
+    const isSameRule = leaderlessDisk.rule === this.#rule;
+    this.#rule = leaderlessDisk.rule;
+    for (const [id, storedVersions] of leaderlessDisk.versions) {
       if (isSameRule && this.#lastDiskVersions.get(id) === storedVersions) continue;
       const previousVersions = this.#lastDiskVersions.get(id) ?? [];
       this.#lastDiskVersions.set(id, storedVersions);
-      this.#updateItem(id, previousVersions, storedVersions, peerDisk.rule);
+      this.#updateItem(id, previousVersions, storedVersions, leaderlessDisk.rule);
     }
     const { low, high } = this.#store.digest;
     return low === status.digest.low && high === status.digest.high;
@@ -56,6 +56,6 @@ export class LeaderlessMirror implements ReplicaMirror {
   ): void {
     const item = this.#store.items.get(id);
     updateVisibleItems(this.#store, id, previousVersions, storedVersions, rule);
-    this.changes.note(id, item, this.#store.items.get(id));
+    this.changes.record(id, item, this.#store.items.get(id));
   }
 }

@@ -12,7 +12,7 @@ import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
 import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
-import { explainsAbsence, followsEndOf, newestOpenDelete, openDeleteSince } from "./leaderlessTruth.ts";
+import { beganAfterEndOf, explainsAbsence, newestOpenDelete, openDeleteSince } from "./leaderlessTruth.ts";
 
 /** A write that an answer has to show. Any other write of the item that had not ended when this one began will do. */
 export interface RequiredWrite {
@@ -22,7 +22,7 @@ export interface RequiredWrite {
 }
 
 /** A read that broke a guarantee. */
-export interface LeaderlessViolation extends Omit<SessionViolation, "name" | "missed"> {
+export interface LeaderlessViolation extends Omit<SessionViolation, "name" | "missedVersion"> {
   readonly name: VerdictName;
   /** Start of the write that the read missed. */
   readonly writtenAt: Micros | undefined;
@@ -33,7 +33,7 @@ export interface LeaderlessViolation extends Omit<SessionViolation, "name" | "mi
 /** The version that an answer shows, which may be a tombstone, and whether the item exists. */
 export interface AnsweredVersion {
   readonly version: Version;
-  readonly isThere: boolean;
+  readonly exists: boolean;
 }
 
 export interface LeaderlessQuestion {
@@ -53,13 +53,13 @@ interface OpenRead extends Pick<LeaderlessQuestion, "at" | "id"> {
 
 /** Own writes, versions read and open reads of all clients, as plain data. */
 export interface LeaderlessSessions {
-  readonly own: Map<string, RequiredWrite>;
-  readonly seen: Map<string, Version>;
-  readonly open: Map<RequestId, OpenRead>;
+  readonly ownWrites: Map<string, RequiredWrite>;
+  readonly seenVersions: Map<string, Version>;
+  readonly openReads: Map<RequestId, OpenRead>;
 }
 
 export function createLeaderlessSessions(): LeaderlessSessions {
-  return { own: new Map(), seen: new Map(), open: new Map() };
+  return { ownWrites: new Map(), seenVersions: new Map(), openReads: new Map() };
 }
 
 /** The write that a read of an item has to show; undefined if no write of the item was acknowledged in this run. */
@@ -81,48 +81,48 @@ export function keepLatestWrite(writes: Map<string, RequiredWrite>, key: string,
 
 /** Remembers a client's own acknowledged write of the item `id`, which its later reads have to show. */
 export function recordSessionWrite(
-  { own }: LeaderlessSessions,
+  { ownWrites }: LeaderlessSessions,
   client: ClientId,
   id: string,
   requiredWrite: RequiredWrite,
 ): void {
-  keepLatestWrite(own, sessionKey(client, id), requiredWrite);
+  keepLatestWrite(ownWrites, sessionKey(client, id), requiredWrite);
 }
 
 /**
  * Remembers that a client has begun to read an item. `readState` tells which writes of it were acknowledged by then.
  */
 export function recordSessionRead(
-  { own, seen, open }: LeaderlessSessions,
+  { ownWrites, seenVersions, openReads }: LeaderlessSessions,
   readState: Pick<OpenRead, "acknowledged" | "openDelete">,
   { at, client, requestId, id }: LeaderlessQuestion,
 ): void {
   const key = sessionKey(client, id);
-  open.set(requestId, { at, id, ...readState, own: own.get(key), seen: seen.get(key) });
+  openReads.set(requestId, { at, id, ...readState, own: ownWrites.get(key), seen: seenVersions.get(key) });
 }
 
 /** The guarantees that an answer to a read has broken. The answer shows the newest version that R replicas have. */
 export function checkSessionAnswer(
-  { seen, open }: LeaderlessSessions,
+  { seenVersions, openReads }: LeaderlessSessions,
   state: GroundTruth,
   client: ClientId,
   requestId: RequestId,
-  { version: returnedVersion, isThere }: AnsweredVersion,
+  { version: returnedVersion, exists }: AnsweredVersion,
 ): readonly (LeaderlessViolation & SessionViolation)[] {
-  const openRead = open.get(requestId);
-  open.delete(requestId);
+  const openRead = openReads.get(requestId);
+  openReads.delete(requestId);
   if (openRead === undefined) return [];
   const { at: askedAt, id, acknowledged, own, seen: lastSeen } = openRead;
-  const deletedAt = state.peers && openDeleteSince(state.peers, id);
+  const deletedAt = state.leaderless && openDeleteSince(state.leaderless, id);
   // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
   const isDeleted = (version: Version): boolean =>
-    !isThere &&
+    !exists &&
     returnedVersion.stamp === undefined &&
     (explainsAbsence(openRead.openDelete, version) ||
-      explainsAbsence(state.peers && newestOpenDelete(state.peers, id), version));
+      explainsAbsence(state.leaderless && newestOpenDelete(state.leaderless, id), version));
   const key = sessionKey(client, id);
-  const newest = seen.get(key);
-  if (newest === undefined || !isBefore(state, id, returnedVersion, newest)) seen.set(key, returnedVersion);
+  const newest = seenVersions.get(key);
+  if (newest === undefined || !isBefore(state, id, returnedVersion, newest)) seenVersions.set(key, returnedVersion);
   const violations: (LeaderlessViolation & SessionViolation)[] = [];
   const checkGuarantee = (
     name: SessionViolation["name"],
@@ -131,7 +131,7 @@ export function checkSessionAnswer(
   ) => {
     if (isDeleted(missedVersion)) return;
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(returnedVersion)}, ${description} ${describeVersion(missedVersion)}.`;
-    violations.push({ name, askedAt, missed: missedVersion, message, writtenAt, deletedAt });
+    violations.push({ name, askedAt, missedVersion, message, writtenAt, deletedAt });
   };
   const misses = (requiredWrite: RequiredWrite | undefined): requiredWrite is RequiredWrite => {
     return requiredWrite !== undefined && compareToTruth(state, id, returnedVersion, requiredWrite) < 0;
@@ -148,7 +148,7 @@ export function checkSessionAnswer(
  * True if `returnedVersion` goes back in time: it has an earlier stamp than `seenVersion`, and did not begin after
  * `seenVersion` had ended.
  */
-function isBefore({ peers }: GroundTruth, id: string, returnedVersion: Version, seenVersion: Version): boolean {
+function isBefore({ leaderless }: GroundTruth, id: string, returnedVersion: Version, seenVersion: Version): boolean {
   if (compareVersions(returnedVersion, seenVersion) >= 0) return false;
-  return peers === undefined || !followsEndOf(peers, id, returnedVersion, seenVersion);
+  return leaderless === undefined || !beganAfterEndOf(leaderless, id, returnedVersion, seenVersion);
 }

@@ -4,7 +4,7 @@
  * current. A current write is lost when no disk or hint holds it, or any write that had not ended when it began.
  */
 import type { ReplicaId } from "../../../base/ids.ts";
-import { later, type Micros, micros, NEVER } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, NEVER } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { visibleItems } from "../../leaderless/versionStore.ts";
 import { leaderlessConfigOf } from "../../protocol/config/effectiveConfig.ts";
@@ -39,33 +39,39 @@ const BEFORE_RUN = micros(-1);
 /** All writes that matter for the truth, as plain data. */
 export interface LeaderlessTruth {
   /** Time at which each write was last sent, for as long as that may matter. */
-  readonly began: Map<RequestId, Micros>;
+  readonly startTimes: Map<RequestId, Micros>;
   /** Writes that no acknowledged write has followed, by item id, in order of version. */
   readonly writes: Map<string, TrackedWrite[]>;
-  readonly ended: Map<string, readonly SupersededWrite[]>;
-  /** For each item, the number of writes that have dropped out of `ended` without being lost. */
-  readonly endedLongAgo: Map<string, WriteTally>;
+  readonly supersededWrites: Map<string, readonly SupersededWrite[]>;
+  /** For each item, the number of writes that have dropped out of `supersededWrites` without being lost. */
+  readonly forgottenTallies: Map<string, WriteTally>;
   /** Item id of each hint, by the id of the replica that keeps the hint and the hint's number there. */
-  readonly kept: Map<string, string>;
+  readonly itemIdByHint: Map<string, string>;
 }
 
 export function createLeaderlessTruth(): LeaderlessTruth {
-  return { began: new Map(), writes: new Map(), ended: new Map(), endedLongAgo: new Map(), kept: new Map() };
+  return {
+    startTimes: new Map(),
+    writes: new Map(),
+    supersededWrites: new Map(),
+    forgottenTallies: new Map(),
+    itemIdByHint: new Map(),
+  };
 }
 
 /** Notes that a client sends a write, for the first time or again. */
-export function recordWriteStart({ began }: LeaderlessTruth, requestId: RequestId, at: Micros): void {
-  began.set(requestId, at);
-  const oldest = began.keys().next().value;
-  if (began.size > MAX_START_TIMES && oldest !== undefined) began.delete(oldest);
+export function recordWriteStart({ startTimes }: LeaderlessTruth, requestId: RequestId, at: Micros): void {
+  startTimes.set(requestId, at);
+  const oldest = startTimes.keys().next().value;
+  if (startTimes.size > MAX_START_TIMES && oldest !== undefined) startTimes.delete(oldest);
 }
 
 /** Notes a write that is on a disk, for the first time or again. */
 export function recordStoredWrite(
-  { began, writes }: LeaderlessTruth,
+  { startTimes, writes }: LeaderlessTruth,
   { id, version, item, requestId }: Omit<StoredVersion, "seen">,
 ): void {
-  const beganAt = began.get(requestId);
+  const beganAt = startTimes.get(requestId);
   // A write without a known start has been followed by another one, and does not matter any more.
   if (beganAt === undefined) return;
   const itemWrites = writes.get(id) ?? [];
@@ -83,25 +89,25 @@ export function recordTombstoneExpiry({ writes }: LeaderlessTruth, id: string): 
 
 /** Updates the hints that `hintHolder` keeps for others. Returns the ids of the items whose hints it has removed. */
 export function recordHints(
-  { kept }: LeaderlessTruth,
+  { itemIdByHint }: LeaderlessTruth,
   hintHolder: ReplicaId,
   { added, gone }: Pick<Extract<LeaderlessDiskChange, { kind: "letters" }>, "added" | "gone">,
 ): readonly string[] {
-  for (const { number, stored } of added) kept.set(`${hintHolder} ${number}`, stored.id);
+  for (const { number, stored } of added) itemIdByHint.set(`${hintHolder} ${number}`, stored.id);
   const ids = new Set<string>();
   for (const number of gone) {
     const key = `${hintHolder} ${number}`;
-    const id = kept.get(key);
+    const id = itemIdByHint.get(key);
     if (id !== undefined) ids.add(id);
-    kept.delete(key);
+    itemIdByHint.delete(key);
   }
   return [...ids];
 }
 
 /** Time at which a write of the item `id` was acknowledged; NEVER if it was not, and -1 if it is long forgotten. */
-export function endOfWrite({ writes, ended }: LeaderlessTruth, id: string, version: Version): Micros {
+export function endOfWrite({ writes, supersededWrites }: LeaderlessTruth, id: string, version: Version): Micros {
   const matches = (write: Pick<SupersededWrite, "version">) => compareVersions(write.version, version) === 0;
-  return (writes.get(id)?.find(matches) ?? ended.get(id)?.find(matches))?.endedAt ?? BEFORE_RUN;
+  return (writes.get(id)?.find(matches) ?? supersededWrites.get(id)?.find(matches))?.endedAt ?? BEFORE_RUN;
 }
 
 /** True if an item has a write newer than `version`, acknowledged or not, that no other write has followed. */
@@ -110,7 +116,12 @@ export function hasNewer({ writes }: LeaderlessTruth, id: string, version: Versi
 }
 
 /** True if the write `version` of an item began after the write `earlierVersion` had ended. */
-export function followsEndOf(truth: LeaderlessTruth, id: string, version: Version, earlierVersion: Version): boolean {
+export function beganAfterEndOf(
+  truth: LeaderlessTruth,
+  id: string,
+  version: Version,
+  earlierVersion: Version,
+): boolean {
   const write = truth.writes.get(id)?.find((tracked) => compareVersions(tracked.version, version) === 0);
   return write !== undefined && write.beganAt > endOfWrite(truth, id, earlierVersion);
 }
@@ -165,14 +176,14 @@ export function recordWriteEnd(truth: LeaderlessTruth, write: AcknowledgedWrite)
   const remainingWrites = writes.filter(({ endedAt }) => endedAt >= trackedWrite.beganAt);
   const supersededWrites = writes.filter(({ endedAt }) => endedAt < trackedWrite.beganAt);
   for (const { acknowledged } of supersededWrites)
-    if (acknowledged !== undefined) truth.began.delete(acknowledged.requestId);
+    if (acknowledged !== undefined) truth.startTimes.delete(acknowledged.requestId);
   if (supersededWrites.length > 0) rememberEnded(truth, id, supersededWrites);
   truth.writes.set(id, remainingWrites);
   return pickCurrentWrite(remainingWrites, trackedWrite);
 }
 
 function rememberEnded(
-  { ended, endedLongAgo }: LeaderlessTruth,
+  { supersededWrites: ended, forgottenTallies }: LeaderlessTruth,
   id: string,
   supersededWrites: readonly TrackedWrite[],
 ): void {
@@ -181,14 +192,14 @@ function rememberEnded(
       version,
       beganAt,
       endedAt,
-      isLost: acknowledged?.lost === true,
+      isLost: acknowledged?.isLost === true,
       isLate: acknowledged?.isLate === true,
       mode: "leaderless",
     }),
   );
   const merged = [...(ended.get(id) ?? []), ...added];
   const dropped = merged.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost);
-  if (dropped.length > 0) endedLongAgo.set(id, tallyWrites(dropped, endedLongAgo.get(id)));
+  if (dropped.length > 0) forgottenTallies.set(id, tallyWrites(dropped, forgottenTallies.get(id)));
   ended.set(id, merged.slice(-MAX_WRITES_PER_ITEM));
 }
 
@@ -198,7 +209,7 @@ function pickCurrentWrite(writes: readonly TrackedWrite[], trackedWrite: Tracked
   for (const write of writes) {
     if (write.acknowledged === undefined) continue;
     newestWrite = write;
-    beganAt = later(beganAt, write.beganAt);
+    beganAt = maxTime(beganAt, write.beganAt);
   }
   if (newestWrite.acknowledged === undefined) throw new Error("a true write is acknowledged");
   return { write: newestWrite.acknowledged, item: newestWrite.item, beganAt };
@@ -206,15 +217,21 @@ function pickCurrentWrite(writes: readonly TrackedWrite[], trackedWrite: Tracked
 
 /** Versions of an item on any disk, hints included. */
 function versionsOnAnyDisk({ members }: Pick<ClusterView, "members">, id: string): readonly Version[] {
-  return members.flatMap(({ disk: { peerDisk } }) => {
-    if (peerDisk === undefined) return [];
-    const hintedVersions = peerDisk.hints.filter(({ stored }) => stored.id === id).map(({ stored }) => stored.version);
-    return [...(peerDisk.versions.get(id) ?? []).map(({ version }) => version), ...hintedVersions];
+  return members.flatMap(({ disk: { leaderlessDisk } }) => {
+    if (leaderlessDisk === undefined) return [];
+    const hintedVersions = leaderlessDisk.hints
+      .filter(({ stored }) => stored.id === id)
+      .map(({ stored }) => stored.version);
+    return [...(leaderlessDisk.versions.get(id) ?? []).map(({ version }) => version), ...hintedVersions];
   });
 }
 
 /** The write that replaced the lost `version` of an item: the newest on any disk, if its stamp is later. */
-export function winnerOver(cluster: Pick<ClusterView, "members">, id: string, version: Version): Version | undefined {
+export function findReplacingVersion(
+  cluster: Pick<ClusterView, "members">,
+  id: string,
+  version: Version,
+): Version | undefined {
   let winner: Version | undefined;
   for (const stored of versionsOnAnyDisk(cluster, id))
     if (compareVersions(stored, winner ?? version) > 0) winner = stored;
@@ -236,10 +253,10 @@ export function isInitialItem(snapshot: Snapshot, id: string): boolean {
 /** True for a delete that every disk has forgotten. That is no loss, unless some disk still has the item. */
 function isExpiredDelete({ members }: Pick<ClusterView, "members">, id: string, { item }: TrackedWrite): boolean {
   if (item !== undefined) return false;
-  return members.every(({ alive, disk: { peerDisk, snapshot } }) => {
+  return members.every(({ alive, disk: { leaderlessDisk, snapshot } }) => {
     // Items of a stopped replica do not count until that replica shows them again.
     if (!alive) return true;
-    const storedVersions = peerDisk?.versions.get(id);
+    const storedVersions = leaderlessDisk?.versions.get(id);
     return storedVersions === undefined ? !isInitialItem(snapshot, id) : storedVersions.length === 0;
   });
 }
@@ -251,7 +268,7 @@ export function writesAbsentFrom(
   id: string,
 ): readonly AcknowledgedWrite[] {
   const itemWrites = truth.writes.get(id) ?? [];
-  const unlostWrites = itemWrites.filter(({ acknowledged }) => acknowledged?.lost === false);
+  const unlostWrites = itemWrites.filter(({ acknowledged }) => acknowledged?.isLost === false);
   if (unlostWrites.length === 0) return [];
   const diskVersions = versionsOnAnyDisk({ members }, id);
   // Older writes that overlapped a forgotten delete have gone with it.
@@ -276,7 +293,7 @@ export function markLostWrites(
   id: string,
 ): readonly AcknowledgedWrite[] {
   const lostWrites = writesAbsentFrom(truth, members, id);
-  for (const write of lostWrites) write.lost = true;
+  for (const write of lostWrites) write.isLost = true;
   return lostWrites;
 }
 
@@ -291,13 +308,13 @@ export function markLostPredecessors(
 ): WriteTally {
   const diskVersions = versionsOnAnyDisk(cluster, id);
   const latestSurvivorEnd = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
-  const lostWrites = (truth.ended.get(id) ?? []).filter(
+  const lostWrites = (truth.supersededWrites.get(id) ?? []).filter(
     ({ isLost, beganAt }) => !isLost && beganAt > latestSurvivorEnd,
   );
   for (const write of lostWrites) write.isLost = true;
   if (diskVersions.length > 0) return tallyWrites(lostWrites);
-  const olderTally = truth.endedLongAgo.get(id);
-  truth.endedLongAgo.delete(id);
+  const olderTally = truth.forgottenTallies.get(id);
+  truth.forgottenTallies.delete(id);
   return tallyWrites(lostWrites, olderTally);
 }
 
@@ -310,8 +327,8 @@ export function isResurrected(
   const { conflictRule } = leaderlessConfigOf(config.cluster);
   // Under this rule a disk keeps only the last of several writes, so a delete that another write replaces is lost.
   if (conflictRule === "lastWrite") return false;
-  return members.some(({ disk: { peerDisk } }) => {
-    const storedVersions = peerDisk?.versions.get(id) ?? [];
+  return members.some(({ disk: { leaderlessDisk } }) => {
+    const storedVersions = leaderlessDisk?.versions.get(id) ?? [];
     if (!storedVersions.some((stored) => compareVersions(stored.version, version) === 0)) return false;
     return visibleItems(storedVersions, conflictRule).some((item) => isOlder(item.version));
   });

@@ -2,7 +2,7 @@
 
 import { hashText } from "../../../base/hash.ts";
 import { type ClientId, nameOf, type ReplicaId, slotOf } from "../../../base/ids.ts";
-import { after, later, type Micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, ZERO } from "../../../base/units.ts";
 import { antiEntropyBound } from "../../checkers/leaderlessGuarantees.ts";
 import { currentClusterConfig } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
@@ -45,7 +45,7 @@ export interface LeaderlessChecks {
   /** Highest stamp that any coordinator has given. */
   highestStamp: Micros;
   /** The fewest replicas that may hold an acknowledged write: the lowest W since the replicas last converged. */
-  leastCopies: number;
+  minHolders: number;
   /**
    * True if last-write-wins has been in use since the replicas last converged. Such writes do not read before writing.
    */
@@ -57,11 +57,11 @@ export interface LeaderlessChecks {
   /** For each replica that is down or cannot reach some of the others, the time at which that began. */
   readonly awaySince: Map<ReplicaId, Micros>;
   /** Acknowledged deletes whose item came back afterwards. */
-  readonly cameBack: Set<RequestId>;
+  readonly resurrected: Set<RequestId>;
   /** Since when no fault, command or write has disturbed convergence. */
-  calmSince: Micros;
-  /** True if a failure to converge has been reported since `calmSince`. */
-  isTold: boolean;
+  undisturbedSince: Micros;
+  /** True if a failure to converge has been reported since `undisturbedSince`. */
+  isReported: boolean;
   /**
    * A difference that outlasted a calm period without anti-entropy. Hints and read repair have no deadline, so it counts
    * as a violation only until the replicas agree.
@@ -76,23 +76,23 @@ export function createLeaderlessChecks(cluster: ClusterConfig): LeaderlessChecks
     regions: isRegional ? createRegionSessions(cluster) : [],
     isRegional,
     highestStamp: ZERO,
-    leastCopies: countGuaranteedCopies(cluster),
+    minHolders: countGuaranteedCopies(cluster),
     hasBlindWrites: writesBlindly(cluster),
     awaySince: new Map(),
-    cameBack: new Set(),
-    calmSince: ZERO,
-    isTold: false,
+    resurrected: new Set(),
+    undisturbedSince: ZERO,
+    isReported: false,
     unrepaired: undefined,
   };
 }
 
-/** Updates `leastCopies` after the quorums may have changed. */
+/** Updates `minHolders` after the quorums may have changed. */
 export function recordQuorums(checks: LeaderlessChecks, cluster: ClusterConfig): void {
   const isRegional = usesRegionalQuorums(cluster);
   if (isRegional && checks.regions.length === 0) checks.regions = createRegionSessions(cluster);
   // A write under a global quorum may be on no replica of a given region.
   const guaranteedCopies = isRegional && !checks.isRegional ? 0 : countGuaranteedCopies(cluster);
-  checks.leastCopies = Math.min(checks.leastCopies, guaranteedCopies);
+  checks.minHolders = Math.min(checks.minHolders, guaranteedCopies);
   checks.isRegional = isRegional;
   checks.hasBlindWrites ||= writesBlindly(cluster);
 }
@@ -103,10 +103,10 @@ function writesBlindly(cluster: ClusterConfig): boolean {
 
 /** Notes that all replicas have everything, so that earlier settings matter no more. Returns true if any did. */
 export function recordSettled(checks: LeaderlessChecks, cluster: ClusterConfig): boolean {
-  const { leastCopies, hasBlindWrites } = checks;
-  checks.leastCopies = countGuaranteedCopies(cluster);
+  const { minHolders, hasBlindWrites } = checks;
+  checks.minHolders = countGuaranteedCopies(cluster);
   checks.hasBlindWrites = writesBlindly(cluster);
-  return leastCopies !== checks.leastCopies || hasBlindWrites !== checks.hasBlindWrites;
+  return minHolders !== checks.minHolders || hasBlindWrites !== checks.hasBlindWrites;
 }
 
 /** The reason why a tombstone may coexist with the versions that it replaced; empty if that cannot happen. */
@@ -116,9 +116,9 @@ export function explainBlindDeletes({ hasBlindWrites }: LeaderlessChecks, cluste
     : "";
 }
 
-/** The configuration with W lowered to `leastCopies`, which is all that reads can rely on. */
-export function withFewestCopies(cluster: ClusterConfig, { leastCopies }: LeaderlessChecks): ClusterConfig {
-  return leastCopies >= countGuaranteedCopies(cluster) ? cluster : { ...cluster, writeQuorum: leastCopies };
+/** The configuration with W lowered to `minHolders`, which is all that reads can rely on. */
+export function withLowestWriteQuorum(cluster: ClusterConfig, { minHolders }: LeaderlessChecks): ClusterConfig {
+  return minHolders >= countGuaranteedCopies(cluster) ? cluster : { ...cluster, writeQuorum: minHolders };
 }
 
 /** At this message loss rate or above, anti-entropy cannot rely on a link. */
@@ -126,7 +126,7 @@ const UNRELIABLE_LOSS_RATE = 0.5;
 
 /** True if messages from one replica to another cannot be relied on. */
 function isUnreliableLink({ network, config }: ClusterView, from: ReplicaId, to: ReplicaId): boolean {
-  const isDisconnected = network.links.get(linkKey(from, to))?.cut === true;
+  const isDisconnected = network.links.get(linkKey(from, to))?.isDisconnected === true;
   return isDisconnected || qualityOf(config.network, from, to).loss >= UNRELIABLE_LOSS_RATE;
 }
 
@@ -159,7 +159,7 @@ export function explainLongAbsence({ awaySince }: LeaderlessChecks, cluster: Clu
 /** Remembers the highest stamp among the versions that a disk holds. */
 export function recordStamps(checks: LeaderlessChecks, storedVersions: readonly StoredVersion[]): void {
   for (const { version } of storedVersions) {
-    if (version.stamp !== undefined) checks.highestStamp = later(checks.highestStamp, version.stamp.at);
+    if (version.stamp !== undefined) checks.highestStamp = maxTime(checks.highestStamp, version.stamp.at);
   }
 }
 
@@ -177,7 +177,7 @@ export function recordGivenStamps(
   for (const effect of effects) {
     if (effect.kind === "send" && effect.message.kind === "store") recordStamps(checks, effect.message.versions);
   }
-  if (isBusy) checks.highestStamp = later(checks.highestStamp, localClock({ conditions }, at));
+  if (isBusy) checks.highestStamp = maxTime(checks.highestStamp, localClock({ conditions }, at));
 }
 
 function hasWrongClock({ conditions }: Member): boolean {
@@ -198,31 +198,31 @@ export function explainClockSkew(
 /** Remembers that a client has begun to read an item. */
 export function recordLeaderlessRead(
   checks: LeaderlessChecks,
-  { truth, peers }: GroundTruth,
+  { latestById, leaderless }: GroundTruth,
   question: LeaderlessQuestion,
 ): void {
-  const openDelete = peers && newestOpenDelete(peers, question.id);
-  recordSessionRead(checks.sessions, { acknowledged: neededWrite(truth.get(question.id)), openDelete }, question);
-  for (const { taken, sessions } of checks.regions) {
-    recordSessionRead(sessions, { acknowledged: taken.get(question.id), openDelete }, question);
+  const openDelete = leaderless && newestOpenDelete(leaderless, question.id);
+  recordSessionRead(checks.sessions, { acknowledged: neededWrite(latestById.get(question.id)), openDelete }, question);
+  for (const { latestWrites, sessions } of checks.regions) {
+    recordSessionRead(sessions, { acknowledged: latestWrites.get(question.id), openDelete }, question);
   }
 }
 
 /** Notes an acknowledged write of a client. */
 export function recordLeaderlessWrite(
   checks: LeaderlessChecks,
-  { peers }: GroundTruth,
+  { leaderless }: GroundTruth,
   client: ClientId,
   { requestId, operation: { id }, version }: Pick<AcknowledgedWrite, "requestId" | "operation" | "version">,
 ): void {
-  const requiredWrite = { version, outdatedAt: peers?.began.get(requestId) };
+  const requiredWrite = { version, outdatedAt: leaderless?.startTimes.get(requestId) };
   recordSessionWrite(checks.sessions, client, id, requiredWrite);
   recordRegionWrite(checks.regions, client, id, requiredWrite);
 }
 
 /** Forgets a read that its client gave up. */
 export function recordAbandonedRead({ sessions, regions }: LeaderlessChecks, requestId: RequestId): void {
-  for (const { open } of [sessions, ...regions.map((region) => region.sessions)]) open.delete(requestId);
+  for (const { openReads } of [sessions, ...regions.map((region) => region.sessions)]) openReads.delete(requestId);
 }
 
 /** The guarantees that an answer to `client` has broken. */
@@ -234,7 +234,7 @@ export function checkLeaderlessAnswer(
 ): readonly LeaderlessViolation[] {
   if (answer.kind !== "answered" || answer.answer.kind !== "item") return [];
   const { item } = answer.answer;
-  const answeredVersion: AnsweredVersion = { version: item?.version ?? answer.appliedTo, isThere: item !== undefined };
+  const answeredVersion: AnsweredVersion = { version: item?.version ?? answer.appliedTo, exists: item !== undefined };
   return [
     ...checkSessionAnswer(sessions, truth, client, requestId, answeredVersion),
     ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, answeredVersion),
@@ -242,17 +242,19 @@ export function checkLeaderlessAnswer(
 }
 
 /** Restarts the convergence deadline after a command or a write at `at`. */
-export function endCalmPeriod(checks: LeaderlessChecks, at: Micros): void {
-  checks.calmSince = later(checks.calmSince, at);
-  checks.isTold = false;
+export function restartConvergenceDeadline(checks: LeaderlessChecks, at: Micros): void {
+  checks.undisturbedSince = maxTime(checks.undisturbedSince, at);
+  checks.isReported = false;
 }
 
 /** True if all replicas are up, have no fault, and are connected without loss. */
 function isFaultFree({ members, network, config }: ClusterView): boolean {
   if (config.network.quality.loss > 0) return false;
   if (config.network.overrides.some(({ quality }) => quality.loss > 0)) return false;
-  for (const { cut } of network.links.values()) if (cut) return false;
-  return members.every(({ alive, conditions, lying }) => alive && !isImpaired(conditions) && lying === undefined);
+  for (const { isDisconnected } of network.links.values()) if (isDisconnected) return false;
+  return members.every(
+    ({ alive, conditions, lyingDisk }) => alive && !isImpaired(conditions) && lyingDisk === undefined,
+  );
 }
 
 /** `repairDelay` compares a write's stamp with a replica's clock, so an error in either can postpone the repair. */
@@ -265,7 +267,7 @@ export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" |
   const config = currentClusterConfig(cluster);
   const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
   const exchanges = Math.ceil(cluster.workload.catalogue.length / MAX_VERSIONS_PER_ROUND);
-  return after(antiEntropyBound(config, exchanges), antiEntropy ? repairDelay : ZERO);
+  return addTime(antiEntropyBound(config, exchanges), antiEntropy ? repairDelay : ZERO);
 }
 
 /** A clause that says how the replicas differ; undefined if they agree. */
@@ -287,12 +289,12 @@ export function checkConvergence(
   cluster: ClusterView,
   at: Micros,
 ): string | undefined {
-  if (!isFaultFree(cluster) || mayMisjudgeAges(checks, cluster, at)) endCalmPeriod(checks, at);
+  if (!isFaultFree(cluster) || mayMisjudgeAges(checks, cluster, at)) restartConvergenceDeadline(checks, at);
   const difference = describeDivergence(divergence, cluster);
   if (difference === undefined) checks.unrepaired = undefined;
-  if (difference === undefined || checks.isTold || at < after(checks.calmSince, convergenceBound(cluster)))
+  if (difference === undefined || checks.isReported || at < addTime(checks.undisturbedSince, convergenceBound(cluster)))
     return undefined;
-  checks.isTold = true;
+  checks.isReported = true;
   if (leaderlessConfigOf(cluster.config.cluster).antiEntropy)
     return `${difference}, although anti-entropy has had time to run.`;
   checks.unrepaired ??= { at, message: `${difference} after a quiet period without anti-entropy.` };

@@ -1,7 +1,7 @@
 /** Gauges for the questions of lessons. Each gauge observes a run for a span, and gives one number. */
 
 import { type ClientId, type ReplicaId, slotOf, type Term } from "../../../base/ids.ts";
-import { between, type Micros, toMillis, toSeconds } from "../../../base/units.ts";
+import { type Micros, timeBetween, toMillis, toSeconds } from "../../../base/units.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import { liveLeader } from "../../cluster/world.ts";
@@ -15,7 +15,7 @@ import { createAssignmentMeter } from "../controller/assignmentMeter.ts";
 import { createLinearizableGauge } from "../guarantees/itemHistoryRecorder.ts";
 import { monitorOf } from "../monitor.ts";
 import { createLoadGauge } from "../overload/loadCounts.ts";
-import { quantilesOf } from "../quantiles.ts";
+import { summarizeLatencies } from "../quantiles.ts";
 import { leadingMember, measureLagAndQueue } from "../replication/replicationLag.ts";
 import { doomedByReplica } from "../writes/lostWrites.ts";
 import { hasWrite } from "../writes/writeReceipts.ts";
@@ -24,10 +24,10 @@ import type { Gauge, GaugeSpan, ObservingGauge } from "./gauge.ts";
 import { createLogGauge } from "./logGauges.ts";
 import { createPriceGauge } from "./priceGauge.ts";
 import {
+  type AnswerJudge,
   countFoundItems,
   countSearches,
   createAnswerJudge,
-  type Judge,
   rankInAnswer,
   timeOfSearch,
 } from "./searchGauges.ts";
@@ -66,7 +66,7 @@ function replicaCountGauge(state: ClusterState, span: GaugeSpan): ObservingGauge
 function writeLatencyGauge(span: GaugeSpan): ObservingGauge {
   const latencies: number[] = [];
   const observer = onAcknowledged(span, ({ latency }) => latencies.push(toMillis(latency)));
-  return { observer, read: () => quantilesOf(latencies).p50 };
+  return { observer, read: () => summarizeLatencies(latencies).p50 };
 }
 
 function acknowledgedWritesGauge(span: GaugeSpan, clients: readonly ClientId[] | undefined): ObservingGauge {
@@ -120,10 +120,10 @@ function writeGapGauge(span: GaugeSpan, sum: (pauses: readonly Micros[]) => numb
   const pauses: Micros[] = [];
   let last = span.from;
   const observer = onAcknowledged(span, (_saved, _client, at) => {
-    pauses.push(between(last, at));
+    pauses.push(timeBetween(last, at));
     last = at;
   });
-  return { observer, read: () => sum([...pauses, between(last, span.to)]) };
+  return { observer, read: () => sum([...pauses, timeBetween(last, span.to)]) };
 }
 
 /** Number of writes, acknowledged within the span, that are lost or about to be; with "kept", number of the others. */
@@ -153,7 +153,7 @@ function indexReadyGauge({ from, to }: GaugeSpan, replica: ReplicaId): Observing
     if (event.source !== "replica" || event.replicaId !== replica || event.at < from || event.at >= to) return;
     if (event.fact.kind === "indexRebuildStarted") readyAfter = null;
     else if (event.fact.kind === "indexRebuildEnded" && event.fact.isComplete)
-      readyAfter = toSeconds(between(from, event.at));
+      readyAfter = toSeconds(timeBetween(from, event.at));
   };
   return { observer: { fact: onEvent }, read: () => readyAfter };
 }
@@ -172,10 +172,10 @@ function maximumGauge(now: () => number): ObservingGauge {
 /** Returns a function that measures how far a replica is behind: in seconds for "lag", else in entries or items. */
 function createLagReader(state: ClusterState, replica: ReplicaId, measure: "lag" | "queue" | "lacks"): () => number {
   return () => {
-    const { lastLeader, peers } = monitorOf(state);
+    const { lastLeader, divergence } = monitorOf(state);
     const member = state.members[slotOf(replica)];
     if (member === undefined) return 0;
-    const { lag, entries, queued } = measureLagAndQueue(peers, leadingMember(state, lastLeader), member, state);
+    const { lag, entries, queued } = measureLagAndQueue(divergence, leadingMember(state, lastLeader), member, state);
     if (measure === "lag") return toSeconds(lag);
     return measure === "queue" ? queued : entries;
   };
@@ -204,7 +204,7 @@ export function createExerciseGauge(
 export function createGauge(
   state: ClusterState,
   { measure, span }: GaugeRequest,
-  judge: Judge | undefined,
+  judge: AnswerJudge | undefined,
 ): ObservingGauge {
   switch (measure.of) {
     case "copies":

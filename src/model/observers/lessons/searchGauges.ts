@@ -1,6 +1,6 @@
 /** Gauges of one client's searches, for the questions of lessons. */
 import type { ClientId } from "../../../base/ids.ts";
-import { between, type Micros, toMillis } from "../../../base/units.ts";
+import { type Micros, timeBetween, toMillis } from "../../../base/units.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { Neighbour } from "../../protocol/item.ts";
 import type { Observer } from "../combineObservers.ts";
@@ -8,7 +8,7 @@ import { ReadQuality } from "../search/readQuality.ts";
 import type { GaugeSpan, ObservingGauge } from "./gauge.ts";
 
 /** Judges the answers of a run once, for all gauges that need the judgement. */
-export interface Judge {
+export interface AnswerJudge {
   /** Observer that must get every event before the gauges do. */
   readonly observer: Observer;
   /** True if the last event of a client was an answer that is stale, or lacks something that its search passed over. */
@@ -16,7 +16,7 @@ export interface Judge {
 }
 
 /** Makes a judge for the answers of a run, which tells whether the last one was wrong. */
-export function createAnswerJudge(state: ClusterState): Judge {
+export function createAnswerJudge(state: ClusterState): AnswerJudge {
   const quality = new ReadQuality(state);
   let [previousCount, wrongCount] = [0, 0];
   const observer: Observer = {
@@ -40,7 +40,7 @@ function whenSearchEnds(
   return {
     request: ({ at, step, kind, client, startedAt }) => {
       if (client !== clientId || kind !== "searches" || at < from || at >= to) return;
-      if (step === "succeeded") callback(between(startedAt, at));
+      if (step === "succeeded") callback(timeBetween(startedAt, at));
       else if (step === "failed") callback(undefined);
     },
   };
@@ -51,7 +51,7 @@ export function countSearches(
   { from, to }: GaugeSpan,
   measure: "answers" | "wrongAnswers" | "emptyAnswers" | "unanswered",
   client: ClientId,
-  judge: Judge | undefined,
+  judge: AnswerJudge | undefined,
 ): ObservingGauge {
   const counts = { unanswered: 0, emptyAnswers: 0, answers: 0, wrongAnswers: 0 };
   const observer: Observer = {

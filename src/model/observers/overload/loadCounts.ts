@@ -1,5 +1,5 @@
 /** Counts requests, attempts and timely answers, for the report and for the questions of lessons. */
-import { earlier, type Micros, toSeconds } from "../../../base/units.ts";
+import { type Micros, minTime, toSeconds } from "../../../base/units.ts";
 import { GOODPUT_WINDOW, type LoadCounts } from "../../protocol/overload/overload.ts";
 import type { Report } from "../../protocol/report.ts";
 import type { RequestStep } from "../../protocol/requests/requests.ts";
@@ -44,7 +44,7 @@ export class LoadMeter {
 
   report(now: Micros): NonNullable<Report["load"]> {
     const { requests, attempts, dropped } = this.#counts;
-    const goodput = now === 0 ? 0 : this.#listRecent(now).length / toSeconds(earlier(now, GOODPUT_WINDOW));
+    const goodput = now === 0 ? 0 : this.#listRecent(now).length / toSeconds(minTime(now, GOODPUT_WINDOW));
     return { requests, attempts, dropped, goodput };
   }
 

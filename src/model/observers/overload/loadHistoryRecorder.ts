@@ -1,5 +1,5 @@
 /** Records a cluster's load second by second, and inspects its queues, for the load diagram. */
-import { between, type Micros, seconds } from "../../../base/units.ts";
+import { type Micros, seconds, timeBetween } from "../../../base/units.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
@@ -63,7 +63,9 @@ function computeCapacity(
 }
 
 export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQueue[] {
-  const awaitedIds = new Set(state.clients.flatMap(({ open }) => open.map(({ requestId }) => requestId)));
+  const awaitedIds = new Set(
+    state.clients.flatMap(({ openOperations }) => openOperations.map(({ requestId }) => requestId)),
+  );
   return state.members.map(({ id }) => {
     const reads = (replicas.get(id)?.inbox ?? []).flatMap(({ at, input }) =>
       input.kind === "message" && input.message.kind === "readRequest"
@@ -74,7 +76,7 @@ export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQ
       replicaId: id,
       waiting: reads.length,
       abandoned: reads.filter(({ requestId }) => !awaitedIds.has(requestId)).length,
-      longestWait: between(reads[0]?.at ?? state.now, state.now),
+      longestWait: timeBetween(reads[0]?.at ?? state.now, state.now),
     };
   });
 }
@@ -98,11 +100,11 @@ export class LoadHistoryRecorder {
     ...observeLoad((name, _at, amount) => {
       this.#counts[name] += amount;
     }),
-    sent: ({ message }) => {
+    onSend: ({ message }) => {
       if ((message.kind === "readProbe" || message.kind === "readWait") && message.question.kind === "search")
         this.#searches[message.kind] += 1;
     },
-    second: (at) => this.#takeSample(at),
+    onSecond: (at) => this.#takeSample(at),
   };
 
   constructor(

@@ -26,7 +26,7 @@ function inSnapshots({ members, network }: ClusterView, { id }: Member): readonl
   return members.flatMap((leader) => {
     const progress = leader.status.progress.find((follower) => follower.replicaId === id);
     if (!leader.alive || progress?.state !== "snapshot") return [];
-    if (network.links.get(linkKey(leader.id, id))?.cut !== false) return [];
+    if (network.links.get(linkKey(leader.id, id))?.isDisconnected !== false) return [];
     return [...(mirrorOf(leader)?.items.values() ?? [])];
   });
 }

@@ -25,11 +25,11 @@ export class ChangeLog {
   }
 
   /** Changes after the first `count`, oldest first; undefined if some of them are no longer remembered. */
-  since(count: number): readonly ItemChange[] | undefined {
+  changesSince(count: number): readonly ItemChange[] | undefined {
     return count < this.#forgottenCount ? undefined : this.#changes.slice(count - this.#forgottenCount);
   }
 
-  note(id: string, before: Item | undefined, after: Item | undefined): void {
+  record(id: string, before: Item | undefined, after: Item | undefined): void {
     this.#changes.push({ id, before, after });
     if (this.#changes.length <= MAX_CHANGES) return;
     this.#changes = this.#changes.slice(MAX_CHANGES / 2);
@@ -51,5 +51,5 @@ export function changesOf(owner: object): ChangeLog {
 
 /** Notes a change of an item of `owner`, if {@link changesOf} has begun a log. Call this wherever such items change. */
 export function recordItemChange(owner: object, id: string, before: Item | undefined, after: Item | undefined): void {
-  logs.get(owner)?.note(id, before, after);
+  logs.get(owner)?.record(id, before, after);
 }

@@ -62,7 +62,7 @@ function acknowledgedStateOf({ item, write }: ItemTruth, lossOf: LossLookup): nu
 
 /** The newest acknowledged version of each item, by the item's position. */
 interface TruthColumns {
-  readonly marks: Uint8Array;
+  readonly states: Uint8Array;
   readonly keys: Float64Array;
 }
 
@@ -74,13 +74,13 @@ interface HeldColumn {
   /** Number of changes of the replica's mirror that are included. */
   changes: number;
   /** Ids of items that were deleted here before anybody else knew of them. They have no position yet. */
-  unplaced: string[];
+  unindexedIds: string[];
 }
 
 interface LiveReplicaItems {
   readonly mirror: ReplicaMirror;
   readonly held: HeldColumn;
-  readonly coming: Map<number, number>;
+  readonly incomingKeys: Map<number, number>;
 }
 
 /**
@@ -121,7 +121,7 @@ export class ItemLedger {
   #revision = 0;
   readonly #columns = new WeakMap<ReplicaMirror, HeldColumn>();
   /** The newest acknowledged version of every item, in the state of the run that is being read. */
-  #acknowledgedItems: GroundTruth["truth"] = new Map();
+  #acknowledgedItems: GroundTruth["latestById"] = new Map();
 
   /** An empty ledger. `epoch` must be above 0, and differ from the epochs of other runs. */
   constructor(epoch: number) {
@@ -130,27 +130,28 @@ export class ItemLedger {
 
   /** State of every item on every replica in `state`, a state of this run with an up-to-date status of all replicas. */
   holdings(state: ClusterView, acknowledged: GroundTruth, cursor: HoldingsCursor): Holdings {
-    this.#acknowledgedItems = acknowledged.truth;
+    this.#acknowledgedItems = acknowledged.latestById;
     for (const { item } of this.#acknowledgedItems.values()) if (item !== undefined) this.#display(item);
     const present = remainingReplicas(state);
     const live = present.map((member) => this.#live(state, member));
     const size = this.#displayedItems.length;
     const truth = this.#truth(size, createLossLookup(state, acknowledged));
     const replicas = present.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
-    return { ...this.#buildUpdate(state.now, cursor, truth.marks), replicas };
+    return { ...this.#buildUpdate(state.now, cursor, truth.states), replicas };
   }
 
   /** The items of a sharded cluster, and the shard of each. `clusters` has the state of each shard. */
   storeItems(at: Micros, clusters: readonly ClusterState[], cursor: HoldingsCursor): ShardedItems {
     const truths = clusters.map((cluster) => monitorOf(cluster).truth);
-    for (const { truth } of truths) for (const { item } of truth.values()) if (item !== undefined) this.#display(item);
+    for (const { latestById } of truths)
+      for (const { item } of latestById.values()) if (item !== undefined) this.#display(item);
     const marks = new Uint8Array(this.#displayedItems.length);
     const shards = new Uint8Array(this.#displayedItems.length);
     // No item is in two shards, so the items of all shards can be joined.
     for (const [shard, cluster] of clusters.entries()) {
       const { truth } = monitorOf(cluster);
       const lossOf = createLossLookup(cluster, truth);
-      for (const [id, latest] of truth.truth) {
+      for (const [id, latest] of truth.latestById) {
         const position = this.#positions.get(id);
         if (position === undefined) continue;
         marks[position] = acknowledgedStateOf(latest, lossOf);
@@ -160,14 +161,14 @@ export class ItemLedger {
     return { ...this.#buildUpdate(at, cursor, marks), shards };
   }
 
-  #buildUpdate(at: Micros, cursor: HoldingsCursor, truth: Uint8Array): KnownItems {
+  #buildUpdate(at: Micros, cursor: HoldingsCursor, acknowledgedStates: Uint8Array): KnownItems {
     const revision = cursor.epoch === this.#epoch ? cursor.revision : 0;
     return {
       at,
-      known: { epoch: this.#epoch, revision: this.#revision },
+      cursor: { epoch: this.#epoch, revision: this.#revision },
       size: this.#displayedItems.length,
-      news: this.#changesSince(revision),
-      truth,
+      updates: this.#changesSince(revision),
+      acknowledgedStates,
     };
   }
 
@@ -194,15 +195,15 @@ export class ItemLedger {
   }
 
   #truth(size: number, lossOf: LossLookup): TruthColumns {
-    const marks = new Uint8Array(size);
+    const states = new Uint8Array(size);
     const keys = new Float64Array(size);
     for (const [id, latest] of this.#acknowledgedItems) {
       const position = this.#positions.get(id);
       if (position === undefined) continue;
       keys[position] = versionSortKey(latest.version);
-      marks[position] = acknowledgedStateOf(latest, lossOf);
+      states[position] = acknowledgedStateOf(latest, lossOf);
     }
-    return { marks, keys };
+    return { states, keys };
   }
 
   /** Items of a live replica and items on their way to it, each with a position; undefined for a stopped replica. */
@@ -215,16 +216,16 @@ export class ItemLedger {
       const position = this.#showUnacknowledged(item);
       incomingKeys.set(position, Math.max(incomingKeys.get(position) ?? 0, versionSortKey(item.version)));
     }
-    return { mirror, held: heldColumn, coming: incomingKeys };
+    return { mirror, held: heldColumn, incomingKeys };
   }
 
   #syncColumn(mirror: ReplicaMirror): HeldColumn {
     const cached = this.#columns.get(mirror);
-    const column = cached ?? { keys: new Float64Array(this.#displayedItems.length), changes: 0, unplaced: [] };
-    const changed = cached === undefined ? undefined : mirror.changes.since(cached.changes)?.map(({ id }) => id);
+    const column = cached ?? { keys: new Float64Array(this.#displayedItems.length), changes: 0, unindexedIds: [] };
+    const changed = cached === undefined ? undefined : mirror.changes.changesSince(cached.changes)?.map(({ id }) => id);
     if (changed === undefined) column.keys.fill(0);
-    const idsToRecheck = changed === undefined ? mirror.deletedIds() : column.unplaced;
-    column.unplaced = [];
+    const idsToRecheck = changed === undefined ? mirror.deletedIds() : column.unindexedIds;
+    column.unindexedIds = [];
     for (const id of changed ?? mirror.items.keys()) this.#updateKey(mirror, column, id);
     for (const id of idsToRecheck) this.#updateKey(mirror, column, id);
     column.changes = mirror.changes.count;
@@ -236,7 +237,7 @@ export class ItemLedger {
     const item = mirror.items.get(id);
     const position = item === undefined ? this.#positions.get(id) : this.#showUnacknowledged(item);
     if (position === undefined) {
-      if (mirror.deletionOf(id) !== undefined) column.unplaced.push(id);
+      if (mirror.deletionOf(id) !== undefined) column.unindexedIds.push(id);
       return;
     }
     if (position >= column.keys.length) {
@@ -257,28 +258,28 @@ export class ItemLedger {
     size: number,
   ): ReplicaHoldings {
     const { id: replicaId, alive, disk } = member;
-    const standings = new Uint8Array(size);
-    const { marks, keys } = truth;
+    const itemStates = new Uint8Array(size);
+    const { states, keys } = truth;
     const heldKeys = live?.held.keys;
     for (let position = 0; heldKeys !== undefined && position < size; position += 1) {
-      const incomingKey = live?.coming.get(position) ?? 0;
+      const incomingKey = live?.incomingKeys.get(position) ?? 0;
       const truthKey = keys[position] ?? 0;
       const heldKey = heldKeys[position] ?? 0;
       const isOutdated = heldKey > truthKey && this.#isOvertaken(acknowledged, live?.mirror, position);
-      standings[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, heldKey)
+      itemStates[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, heldKey)
         ? UNCONFIRMED_DELETE
-        : replicaItemStateOf(marks[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : heldKey, incomingKey);
+        : replicaItemStateOf(states[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : heldKey, incomingKey);
     }
     for (const id of listUnsearchableIds(member, acknowledged)) {
       const position = this.#positions.get(id);
-      if (position !== undefined) standings[position] = UNSEARCHABLE;
+      if (position !== undefined) itemStates[position] = UNSEARCHABLE;
     }
-    return { replicaId, alive, standings };
+    return { replicaId, alive, itemStates };
   }
 
   /** True if a replica's version is older than the acknowledged one in spite of its later stamp (by a fast clock). */
   #isOvertaken(acknowledged: GroundTruth, mirror: ReplicaMirror | undefined, position: number): boolean {
-    if (acknowledged.peers === undefined) return false;
+    if (acknowledged.leaderless === undefined) return false;
     const heldItem = mirror?.items.get(this.#displayedItems[position]?.id ?? "");
     return (
       heldItem !== undefined && compareToCurrentTruth(acknowledged, heldItem.id, heldItem.version, heldItem.version) < 0

@@ -12,5 +12,5 @@ export interface ReplicaMirror {
   /** Ids for which {@link deletionOf} may have a version. */
   deletedIds(): Iterable<string>;
   /** Updates the mirror to the current state of `member`. Returns false if that takes a new mirror. */
-  follow(member: Member): boolean;
+  syncWith(member: Member): boolean;
 }

@@ -3,7 +3,7 @@
  * checkpoints. Each is verified against the replica's own digest.
  */
 
-import { assert, present } from "../../../base/assert.ts";
+import { assert, assertDefined } from "../../../base/assert.ts";
 import type { HashState } from "../../../base/hash.ts";
 import { nameOf } from "../../../base/ids.ts";
 import type { Member } from "../../cluster/world.ts";
@@ -114,7 +114,7 @@ class LogMirror implements ReplicaMirror {
     return this.#deletions.keys();
   }
 
-  follow(member: Member): boolean {
+  syncWith(member: Member): boolean {
     if (member.incarnation !== this.#incarnation || !this.#adoptSnapshot(member.disk.snapshot)) return false;
     const { entries, snapshot } = member.disk;
     const target = this.#source.lastIndex(member.status) - snapshot.lastIncludedIndex;
@@ -184,7 +184,7 @@ class LogMirror implements ReplicaMirror {
   }
 
   #undo(): void {
-    const entry = present(this.#applied.pop(), "an entry to undo");
+    const entry = assertDefined(this.#applied.pop(), "an entry to undo");
     this.#trackChange(entry, () => undoEntry(this.#store));
     if (entry.operation.kind === "delete") this.#deletions.get(entry.operation.id)?.pop();
   }
@@ -193,36 +193,37 @@ class LogMirror implements ReplicaMirror {
   #trackChange({ operation }: Entry, change: () => void): void {
     const previous = isWrite(operation) ? this.#store.items.get(operation.id) : undefined;
     change();
-    if (isWrite(operation)) this.changes.note(operation.id, previous, this.#store.items.get(operation.id));
+    if (isWrite(operation)) this.changes.record(operation.id, previous, this.#store.items.get(operation.id));
   }
 }
 
 /** The mirror of a replica, which has its applied items; undefined if it is down. Its status must be up to date. */
 export function mirrorOf(member: Member): ReplicaMirror | undefined {
-  const mirror = tryMirrorOf(member);
+  const mirror = findMirror(member);
   const isTrue = mirror !== undefined || !member.alive;
   assert(isTrue, `what ${nameOf(member.id)} says it has applied is not what its disk holds`);
   return mirror;
 }
 
 /** The mirror of `member`, like {@link mirrorOf}, but undefined if that would throw: observers must not stop a run. */
-export function tryMirrorOf(member: Member): ReplicaMirror | undefined {
+export function findMirror(member: Member): ReplicaMirror | undefined {
   return followStore(member, APPLIED);
 }
 
-/** Like {@link tryMirrorOf}, but with the items that searches see, as of the replica's last refresh. */
-export function trySearchableMirrorOf(member: Member): ReplicaMirror | undefined {
+/** Like {@link findMirror}, but with the items that searches see, as of the replica's last refresh. */
+export function findSearchableMirror(member: Member): ReplicaMirror | undefined {
   return followStore(member, member.status.refresh === undefined ? APPLIED : SEARCHABLE);
 }
 
 function followStore(member: Member, source: MirroredStore): ReplicaMirror | undefined {
   const { mirrors } = source;
   const cached = member.alive ? mirrors.get(member) : undefined;
-  if (cached?.follow(member)) return cached;
+  if (cached?.syncWith(member)) return cached;
   mirrors.delete(member);
   if (!member.alive) return undefined;
-  const mirror = member.disk.peerDisk === undefined ? new LogMirror(member, source) : new LeaderlessMirror(member);
-  if (!mirror.follow(member)) return undefined;
+  const mirror =
+    member.disk.leaderlessDisk === undefined ? new LogMirror(member, source) : new LeaderlessMirror(member);
+  if (!mirror.syncWith(member)) return undefined;
   mirrors.set(member, mirror);
   return mirror;
 }

@@ -1,7 +1,7 @@
 /** Lag and queue depth, derived from the disks and from the last status of each replica. */
 
 import { type ReplicaId, slotOf } from "../../../base/ids.ts";
-import { between, later, type Micros, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, timeBetween, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { Member } from "../../cluster/world.ts";
 import { liveLeader } from "../../cluster/world.ts";
@@ -9,7 +9,7 @@ import { linkKey } from "../../network/network.ts";
 import { allMembersOf } from "../../protocol/membership/membership.ts";
 import type { LagSample } from "../../protocol/samples.ts";
 import { entryAt, type Log, lastLogIndex, termAt } from "../../replica/log.ts";
-import { behindBy, type DivergenceState } from "../leaderless/leaderlessDivergence.ts";
+import { type DivergenceState, measureDivergence } from "../leaderless/leaderlessDivergence.ts";
 
 /** The live leader with the highest term. If there is none, it is `last`, the replica that led last, running or not. */
 export function leadingMember(cluster: Pick<ClusterView, "members">, last: ReplicaId | undefined): Member | undefined {
@@ -53,12 +53,12 @@ export function lagOf(
   const isFresh = knowsNoCommit(member);
   const isLeading = leader.id === member.id && member.status.role === "leader";
   const commonIndex = isFresh && isLeading ? endBeforeTerm(member) : agreedIndex(leader.disk, member.disk);
-  const isReachable = isFresh && network.links.get(linkKey(leader.id, member.id))?.cut !== true;
+  const isReachable = isFresh && network.links.get(linkKey(leader.id, member.id))?.isDisconnected !== true;
   const applied = isReachable ? commonIndex : Math.min(member.status.lastApplied, commonIndex);
   const entries = lastLogIndex(leader.disk) - applied;
   if (entries <= 0) return { lag: ZERO, entries: 0 };
   const oldest = entryAt(leader.disk, applied + 1) ?? leader.disk.entries[0];
-  return { lag: oldest === undefined ? ZERO : between(later(oldest.appendedAt, member.addedAt), at), entries };
+  return { lag: oldest === undefined ? ZERO : timeBetween(maxTime(oldest.appendedAt, member.addedAt), at), entries };
 }
 
 /** Number of the leader's entries that `member` has not confirmed, or lacks if a new leader has not heard from it. */
@@ -88,7 +88,7 @@ export function measureLagAndQueue(
   cluster: Pick<ClusterView, "network" | "now" | "group">,
 ): LagAndQueue {
   if (divergence === undefined) return { ...lagOf(cluster, leader, member), queued: queueDepthOf(leader, member) };
-  const { lag, entries } = behindBy(divergence, member, cluster.now);
+  const { lag, entries } = measureDivergence(divergence, member, cluster.now);
   return { lag, entries, queued: entries };
 }
 
@@ -96,16 +96,16 @@ export function measureLagAndQueue(
 function countHintsByRecipient(members: ClusterView["members"]): readonly number[] {
   const hintCounts = members.map(() => 0);
   for (const { disk } of members) {
-    for (const { to } of disk.peerDisk?.hints ?? []) hintCounts[slotOf(to)] = (hintCounts[slotOf(to)] ?? 0) + 1;
+    for (const { to } of disk.leaderlessDisk?.hints ?? []) hintCounts[slotOf(to)] = (hintCounts[slotOf(to)] ?? 0) + 1;
   }
   return hintCounts;
 }
 
 /** A sample of a leaderless cluster: how far each replica is behind, and the hints that others keep for it. */
 export function sampleLeaderlessLag(divergence: DivergenceState, { members }: ClusterView, at: Micros): LagSample {
-  const lags = members.map((member) => behindBy(divergence, member, at));
+  const lags = members.map((member) => measureDivergence(divergence, member, at));
   const [lag, queueDepth] = [lags.map((entry) => entry.lag), lags.map(({ entries }) => entries)];
-  return { at, lag, queueDepth, kept: countHintsByRecipient(members) };
+  return { at, lag, queueDepth, hintCounts: countHintsByRecipient(members) };
 }
 
 /** A sample of the lag and queue depth of every replica at `at`, measured against the log of `leader`. */

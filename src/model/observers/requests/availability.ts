@@ -1,5 +1,5 @@
 /** Measures the virtual time in which no client could get a write acknowledged, whether or not one is writing. */
-import { after, between, type Micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, timeBetween, ZERO } from "../../../base/units.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { Observer } from "../combineObservers.ts";
@@ -53,7 +53,7 @@ export class AvailabilityMeter {
   }
 
   #accumulate(now: Micros): void {
-    if (!this.#isAvailable) this.#unavailable = after(this.#unavailable, between(this.#since, now));
+    if (!this.#isAvailable) this.#unavailable = addTime(this.#unavailable, timeBetween(this.#since, now));
     if (this.#isServing) this.#servedUntil = now;
     this.#since = now;
   }

@@ -3,11 +3,11 @@
  * from the first attempt. Writes count only if they were acknowledged.
  */
 import { isClient, type ReplicaId } from "../../../base/ids.ts";
-import { between, type Micros, toMillis } from "../../../base/units.ts";
+import { type Micros, timeBetween, toMillis } from "../../../base/units.ts";
 import type { ClientAnswer, ReadQuery } from "../../protocol/network/messages.ts";
 import type { Latency } from "../../protocol/report.ts";
 import type { Observer } from "../combineObservers.ts";
-import { quantilesOf } from "../quantiles.ts";
+import { summarizeLatencies } from "../quantiles.ts";
 
 type OperationKind = "write" | "read" | "search";
 
@@ -18,7 +18,7 @@ type LatencyReport = Readonly<Record<OperationKind, Latency>>;
 /** A request that a replica has received and not answered yet. */
 interface PendingRequest {
   readonly at: Micros;
-  readonly what: OperationKind;
+  readonly kind: OperationKind;
 }
 
 function operationKindOf(question: ReadQuery["kind"]): OperationKind {
@@ -29,7 +29,7 @@ function operationKindOf(question: ReadQuery["kind"]): OperationKind {
 type Samples = Record<OperationKind, number[]>;
 
 function reportOf({ write, read, search }: Samples): LatencyReport {
-  return { write: quantilesOf(write), read: quantilesOf(read), search: quantilesOf(search) };
+  return { write: summarizeLatencies(write), read: summarizeLatencies(read), search: summarizeLatencies(search) };
 }
 
 export class RunLatencies {
@@ -50,7 +50,7 @@ export class RunLatencies {
     },
     request: ({ at, step, kind, startedAt }) => {
       if (step !== "succeeded" && step !== "succeededLate") return;
-      this.#atClient[OPERATION_KINDS[kind]].push(toMillis(between(startedAt, at)));
+      this.#atClient[OPERATION_KINDS[kind]].push(toMillis(timeBetween(startedAt, at)));
     },
   };
 
@@ -68,12 +68,12 @@ export class RunLatencies {
   }
 
   /** Notes the time for which a client has waited for a search of several shards. */
-  noteSearch(latency: Micros): void {
+  recordSearch(latency: Micros): void {
     this.#atClient.search.push(toMillis(latency));
   }
 
   /** Creates a tracker for a copy of the run. It inherits the open requests, but no samples. */
-  carriedOn(): RunLatencies {
+  cloneForRunCopy(): RunLatencies {
     const next = new RunLatencies();
     for (const [id, pending] of this.#received) next.#received.set(id, new Map(pending));
     return next;
@@ -100,7 +100,7 @@ export class RunLatencies {
       this.#received.set(id, ofReplica);
     }
     // A request that is repeated while the replica works on it does not start the clock again.
-    if (!ofReplica.has(requestId)) ofReplica.set(requestId, { at, what: kind });
+    if (!ofReplica.has(requestId)) ofReplica.set(requestId, { at, kind });
   }
 
   #answer(id: ReplicaId, requestId: number, at: Micros, answer: ClientAnswer): void {
@@ -108,6 +108,6 @@ export class RunLatencies {
     if (received === undefined) return;
     this.#received.get(id)?.delete(requestId);
     const isServed = answer.kind === "acknowledged" || answer.kind === "answered";
-    if (isServed) this.#atReplica[received.what].push(toMillis(between(received.at, at)));
+    if (isServed) this.#atReplica[received.kind].push(toMillis(timeBetween(received.at, at)));
   }
 }

@@ -1,5 +1,5 @@
 /** Records during a run what stands between each client and an acknowledged write, so that a wait can be split into phases. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import { type ClientId, clientSlotOf, type ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
@@ -16,7 +16,7 @@ import {
   findClusterObstacles,
   isStuck,
   type Obstacle,
-  type Reach,
+  type ReachableReplicas,
 } from "../writes/writeObstacles.ts";
 import { type ObstacleChange, splitWait, type WaitEnding } from "./outagePhases.ts";
 
@@ -31,10 +31,10 @@ interface Absence {
 
 interface ClientRecord {
   readonly changes: ObstacleChange[];
-  readonly endings: WaitEnding[];
+  readonly waitEndings: WaitEnding[];
   /** As of the cluster's last change. Empty while some replica serves the client. */
   obstacles: readonly Obstacle[];
-  reach: Reach;
+  reach: ReachableReplicas;
   /** The absent replicas that the obstacles have named. */
   readonly absences: Map<ReplicaId, Absence>;
 }
@@ -63,7 +63,7 @@ export class ObstacleRecorder {
     this.#state = state;
     this.#records = state.clients.map(() => ({
       changes: [],
-      endings: [],
+      waitEndings: [],
       obstacles: [],
       absences: new Map(),
       reach: { serving: [], servingSince: state.now, answering: [] },
@@ -81,9 +81,9 @@ export class ObstacleRecorder {
   /** Divides a time in which `client` waited. */
   split(client: ClientId, wait: TimeSpan): readonly OutagePhase[] {
     this.#access.flush();
-    const { changes, endings } = this.#recordOf(client);
+    const { changes, waitEndings } = this.#recordOf(client);
     const first = changes.findLastIndex(({ at }) => at <= wait.from);
-    return splitWait(changes.slice(Math.max(0, first)), endings, wait);
+    return splitWait(changes.slice(Math.max(0, first)), waitEndings, wait);
   }
 
   /** The kinds of obstacle that any client has met so far. */
@@ -93,7 +93,7 @@ export class ObstacleRecorder {
   }
 
   #recordOf(client: ClientId): ClientRecord {
-    return present(this.#records[clientSlotOf(client)], "the record of a client");
+    return assertDefined(this.#records[clientSlotOf(client)], "the record of a client");
   }
 
   #noteEndings({ at, fact }: ClusterEvent): void {
@@ -104,7 +104,7 @@ export class ObstacleRecorder {
     }
   }
 
-  #endAbsence({ absences, endings }: ClientRecord, replica: ReplicaId, at: Micros, kind: WaitEnding["kind"]): void {
+  #endAbsence({ absences, waitEndings }: ClientRecord, replica: ReplicaId, at: Micros, kind: WaitEnding["kind"]): void {
     const absence = absences.get(replica);
     if (absence === undefined) return;
     absences.delete(replica);
@@ -115,7 +115,7 @@ export class ObstacleRecorder {
     const isOverdue = at - absence.since > (timeout ?? electionTimeout.max) + 2 * heartbeatInterval;
     // A controller that hears nobody declares nobody down, however long a replica stays away.
     const endingKind = kind === "replicaRestart" && isOverdue ? undefined : kind;
-    endings.push({ at, replica, kind: endingKind, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
+    waitEndings.push({ at, replica, kind: endingKind, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
   }
 
   #review(client: ClientId, at: Micros): void {
@@ -128,7 +128,7 @@ export class ObstacleRecorder {
       serving: servingIds,
       servingSince: servingIds.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
       answering: connectedMembers
-        .filter((member) => reachableMembers.includes(member) || (!member.alive && member.refuses))
+        .filter((member) => reachableMembers.includes(member) || (!member.alive && member.refusesConnections))
         .map(({ id }) => id),
     };
     record.obstacles = servingIds.length > 0 ? [] : findClusterObstacles(state, access, reachableMembers);
@@ -144,7 +144,7 @@ export class ObstacleRecorder {
     const state = this.#state;
     const { changes, obstacles: ofCluster, reach } = this.#recordOf(id);
     if (changes.length > MAX_CHANGES) return;
-    const client = present(state.clients[clientSlotOf(id)], "a client");
+    const client = assertDefined(state.clients[clientSlotOf(id)], "a client");
     let obstacles = ofCluster;
     if (isStuck(state, client, reach)) obstacles = [...ofCluster, { kind: "stickyClient" }];
     else if (reach.serving.length > 0) obstacles = singleObstacleOf(findClientActivity(state, client, reach, at));

@@ -1,6 +1,6 @@
 /** Joins the waits of single clients into the write outages that the timeline shows. */
 import type { ClientId } from "../../../base/ids.ts";
-import { earlier, later, type Micros } from "../../../base/units.ts";
+import { type Micros, maxTime, minTime } from "../../../base/units.ts";
 import { MAX_WRITE_OUTAGES, type WriteOutage } from "../../protocol/requests/requests.ts";
 
 export interface OutageSpan {
@@ -23,7 +23,7 @@ function joinSpans(a: OutageSpan, b: OutageSpan): OutageSpan {
   for (const [client, wait] of b.waits) waits.set(client, (waits.get(client) ?? 0) + wait);
   const isOngoing = a.isOngoing || b.isOngoing;
   const isSlow = a.isSlow === true && b.isSlow === true;
-  return { from: earlier(a.from, b.from), to: later(a.to, b.to), isOngoing, isSlow, waits: [...waits] };
+  return { from: minTime(a.from, b.from), to: maxTime(a.to, b.to), isOngoing, isSlow, waits: [...waits] };
 }
 
 /** Adds a span, and joins it with every span that it touches. */

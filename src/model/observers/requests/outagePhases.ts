@@ -1,6 +1,6 @@
 /** Splits a client's wait into phases, from the obstacles that were recorded during the run. */
 import type { ReplicaId } from "../../../base/ids.ts";
-import { earlier, later, type Micros, NEVER, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, minTime, NEVER, ZERO } from "../../../base/units.ts";
 import { isLasting, type OutagePhase, type PhaseKind, type TimeSpan } from "../../protocol/requests/causes.ts";
 import type { Obstacle } from "../writes/writeObstacles.ts";
 
@@ -32,14 +32,14 @@ function listObstacleSpans(
 ): readonly ObstacleSpan[] {
   return changes.flatMap(({ at, obstacles }, position) => {
     const end = changes[position + 1]?.at ?? NEVER;
-    const splitAt = earlier(end, later(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
+    const splitAt = minTime(end, maxTime(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
     const resolve = (
-      { kind, replica, isHeldUp, until = NEVER, next }: Obstacle,
+      { kind, replica, waitsForController, until = NEVER, next }: Obstacle,
       from: Micros,
     ): readonly PhaseKind[] => {
       if (from >= until) return next === undefined ? [] : [next];
       const ending = waitEndings.find((candidate) => candidate.replica === replica && candidate.at > from);
-      if (isHeldUp && ending?.wasProlonged !== false) return [];
+      if (waitsForController && ending?.wasProlonged !== false) return [];
       // A leader leaves the in-sync set only after it has been replaced.
       return [(ending?.kind === "followerLag" && kind === "leaderTimeout" ? undefined : ending?.kind) ?? kind];
     };
@@ -61,16 +61,18 @@ function findOwners(obstacleSpans: readonly ObstacleSpan[], position: number, en
   const measure = (isSame: (kind: PhaseKind) => boolean): number => {
     let last = position;
     while (obstacleSpans[last + 1]?.kinds.some(isSame)) last += 1;
-    return earlier(obstacleSpans[last]?.to ?? from, end) - from;
+    return minTime(obstacleSpans[last]?.to ?? from, end) - from;
   };
   const lengths = kinds.map((kind) => {
     const duration = measure((candidate) => candidate === kind);
-    return { kind, own: duration, together: isLasting(kind) ? measure(isLasting) : duration };
+    return { kind, ownDuration: duration, groupDuration: isLasting(kind) ? measure(isLasting) : duration };
   });
-  const [mainPhase, ...otherPhases] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
+  const [mainPhase, ...otherPhases] = lengths.sort(
+    (a, b) => b.groupDuration - a.groupDuration || b.ownDuration - a.ownDuration,
+  );
   if (mainPhase === undefined) return [];
   const concurrentKinds = otherPhases
-    .filter(({ own }) => own >= ALONGSIDE_SHARE * mainPhase.own)
+    .filter(({ ownDuration }) => ownDuration >= ALONGSIDE_SHARE * mainPhase.ownDuration)
     .map(({ kind }) => kind);
   // If a replica is back before anybody has missed it, the rules for its absence have not come into play.
   return [mainPhase.kind, ...concurrentKinds].includes("replicaRestart")
@@ -87,7 +89,7 @@ export function splitWait(
   const obstacleSpans = listObstacleSpans(changes, waitEndings);
   const phases: OutagePhase[] = [];
   for (const [position, obstacleSpan] of obstacleSpans.entries()) {
-    const [from, to] = [later(obstacleSpan.from, wait.from), earlier(obstacleSpan.to, wait.to)];
+    const [from, to] = [maxTime(obstacleSpan.from, wait.from), minTime(obstacleSpan.to, wait.to)];
     if (from >= to) continue;
     const [kind = "unknown", ...alongside] = findOwners(obstacleSpans, position, wait.to);
     const previous = phases.at(-1);

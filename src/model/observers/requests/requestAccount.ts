@@ -6,9 +6,9 @@
  * client has no request open, counts only if the workload kept running and a later request of the outage failed too.
  * Otherwise the client had stopped trying, or nobody knows whether a request would have succeeded.
  */
-import { assertNever, present } from "../../../base/assert.ts";
+import { assertDefined, assertNever } from "../../../base/assert.ts";
 import { type ClientId, clientIds, clientSlotOf } from "../../../base/ids.ts";
-import { after, between, type Micros, micros, millis, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, micros, millis, timeBetween, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { Command } from "../../protocol/commands.ts";
 import type { WorkloadConfig } from "../../protocol/config/config.ts";
@@ -41,7 +41,7 @@ export interface Wait {
   /** The start of the current stretch, in which the client always had a request open; undefined during a pause. */
   activeSince: Micros | undefined;
   /** Microseconds that count from before the current stretch. */
-  counted: number;
+  earlierDuration: number;
   /** The start of the latest pause, for as long as that pause may still turn out to count. */
   pausedAt: Micros | undefined;
   /** The latest failure of a request that was part of this wait. */
@@ -107,8 +107,8 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
 }
 
 /** The microseconds of a wait that count so far. */
-export function measureWait({ counted, activeSince }: Wait, now: Micros): number {
-  return counted + (activeSince === undefined ? 0 : between(activeSince, now));
+export function measureWait({ earlierDuration, activeSince }: Wait, now: Micros): number {
+  return earlierDuration + (activeSince === undefined ? 0 : timeBetween(activeSince, now));
 }
 
 /** The longest wait so far. The current wait counts as ending `now`. */
@@ -119,9 +119,9 @@ export function findLongestWait({ wait, longestWait: longest }: RequestStream, n
 }
 
 /** The times that count towards a wait. Only its last pause can be left out, so there are at most two. */
-export function listCountedSpans({ from, counted, activeSince, endedAt }: EndedWait): readonly TimeSpan[] {
+export function listCountedSpans({ from, earlierDuration, activeSince, endedAt }: EndedWait): readonly TimeSpan[] {
   return [
-    ...(counted > 0 ? [{ from, to: after(from, micros(counted)) }] : []),
+    ...(earlierDuration > 0 ? [{ from, to: addTime(from, micros(earlierDuration)) }] : []),
     ...(activeSince === undefined ? [] : [{ from: activeSince, to: endedAt }]),
   ];
 }
@@ -138,7 +138,7 @@ export function findNotableStretch({ wait, lastLatency }: RequestStream, now: Mi
 /** A stretch of the stream's current wait. */
 export function createOutageSpan(stream: RequestStream, from: Micros, to: Micros, isOngoing: boolean): OutageSpan {
   const isSlow = stream.wait?.failedAt === undefined && stream.disruptedAt === undefined;
-  return { from, to, isOngoing, isSlow, waits: [[stream.client, between(from, to)]] };
+  return { from, to, isOngoing, isSlow, waits: [[stream.client, timeBetween(from, to)]] };
 }
 
 function isDisrupting(kind: Command["kind"], { members, network }: ClusterView): boolean {
@@ -146,7 +146,7 @@ function isDisrupting(kind: Command["kind"], { members, network }: ClusterView):
   if (kind !== "setMode" && kind !== "setQuorum" && kind !== "setDegrade") return false;
   // A larger quorum turns an earlier, harmless fault into an outage.
   const isAbsent = members.some(({ alive, conditions }) => !alive || conditions.paused || conditions.refusesWrites);
-  return isAbsent || [...network.links.values()].some(({ cut }) => cut);
+  return isAbsent || [...network.links.values()].some(({ isDisconnected }) => isDisconnected);
 }
 
 /** A short failover or fault fails no write, so only these events tell its wait from a rise in latency. */
@@ -158,7 +158,7 @@ export function recordDisruption({ writes }: RequestAccount, { at, fact }: Clust
 
 export function recordRequestEvent(account: RequestAccount, event: RequestEvent, workload: WorkloadConfig): void {
   const { step } = event;
-  const stream = present(account[event.kind][clientSlotOf(event.client)], "the client of a request");
+  const stream = assertDefined(account[event.kind][clientSlotOf(event.client)], "the client of a request");
   const { counts } = stream;
   switch (step) {
     case "started":
@@ -203,7 +203,7 @@ export function recordWorkload(account: RequestAccount, workload: WorkloadConfig
 }
 
 function createWait(at: Micros, isLeftOver: boolean): Wait {
-  return { from: at, isLeftOver, activeSince: at, counted: 0, pausedAt: undefined, failedAt: undefined };
+  return { from: at, isLeftOver, activeSince: at, earlierDuration: 0, pausedAt: undefined, failedAt: undefined };
 }
 
 function recordOpening(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
@@ -244,7 +244,7 @@ function recordSuccess(account: RequestAccount, stream: RequestStream, event: Re
   endWait(account, stream, event);
   recordClosing(stream, event);
   if (stream.newestOpen > 0 && stream.counts.open > 0) stream.wait = createWait(at, true);
-  stream.lastLatency = between(event.startedAt, at);
+  stream.lastLatency = timeBetween(event.startedAt, at);
   stream.lastSucceededAt = at;
   if (event.startedAt >= (stream.disruptedAt ?? ZERO)) stream.disruptedAt = undefined;
   if (event.kind === "writes") account.writesFailingAt = undefined;
@@ -279,7 +279,7 @@ function recordFailure(
   }
   if (counts.open > 0) return;
   recordSpan(account, stream, event, wait.activeSince);
-  wait.counted = measureWait(wait, at);
+  wait.earlierDuration = measureWait(wait, at);
   wait.activeSince = undefined;
   if (workload[RATE_OPTIONS[event.kind]] > 0) wait.pausedAt = at;
 }

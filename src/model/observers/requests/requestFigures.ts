@@ -1,6 +1,6 @@
 /** Reads the account of client requests, for reports and frames. */
 import { type ClientId, nameOf } from "../../../base/ids.ts";
-import { earlier, later, type Micros, micros, seconds, toMillis } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, minTime, seconds, toMillis } from "../../../base/units.ts";
 import type { ClientFigures, Report, RequestCounts } from "../../protocol/report.ts";
 import {
   addFailures,
@@ -98,7 +98,7 @@ export function isStalled(stream: RequestStream, now: Micros): boolean {
 }
 
 function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | undefined {
-  return a === undefined || b === undefined ? (a ?? b) : later(a, b);
+  return a === undefined || b === undefined ? (a ?? b) : maxTime(a, b);
 }
 
 function describeStatus(streams: readonly RequestStream[], now: Micros): RequestStatus {
@@ -122,7 +122,7 @@ function listOngoingOutages({ writes, writesFailingAt }: RequestAccount, now: Mi
   return writes.flatMap((stream) => {
     const since = findNotableStretch(stream, now);
     if (since === undefined) return [];
-    return { ...createOutageSpan(stream, since, now, true), from: earlier(since, writesFailingAt ?? since) };
+    return { ...createOutageSpan(stream, since, now, true), from: minTime(since, writesFailingAt ?? since) };
   });
 }
 

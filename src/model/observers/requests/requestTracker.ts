@@ -1,7 +1,7 @@
 /** Turns the clients' steps into the steps of their requests. It remembers only the attempts that are open. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { ClientId } from "../../../base/ids.ts";
-import { between, type Micros } from "../../../base/units.ts";
+import { type Micros, timeBetween } from "../../../base/units.ts";
 import type { ClientRequest } from "../../client/state.ts";
 import type { ClientEffect } from "../../client/stepContext.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
@@ -21,7 +21,7 @@ interface TrackedRequest {
 export type OpenRequests = Map<RequestId, TrackedRequest>;
 
 interface TrackingStep {
-  readonly open: OpenRequests;
+  readonly openRequests: OpenRequests;
   readonly client: ClientId;
   readonly record: ClientRecord;
   readonly cluster: ClusterView;
@@ -35,7 +35,7 @@ export function trackRequests(
   record: ClientRecord,
   cluster: ClusterView,
 ): readonly RequestEvent[] {
-  const step: TrackingStep = { open: openRequests, client, record, cluster, events: [] };
+  const step: TrackingStep = { openRequests, client, record, cluster, events: [] };
   const { input, effects } = record;
   if (input.kind === "message" && input.message.kind === "clientReply") trackReply(openRequests, input.message);
   for (const effect of effects) {
@@ -62,7 +62,7 @@ function kindOf(request: ClientRequest): RequestKind {
 
 /** When the first attempt began, if this step retries a read or a search. */
 function findFirstAttempt({ input }: ClientRecord): Micros | undefined {
-  return input.kind === "ask" && input.ask.kind === "read" ? input.ask.firstAttempt?.at : undefined;
+  return input.kind === "ask" && input.request.kind === "read" ? input.request.firstAttempt?.at : undefined;
 }
 
 /** A write that its client had given up. Only the user's own writes can have an attempt before `attemptedAt`. */
@@ -76,16 +76,16 @@ function begin(step: TrackingStep, requestId: RequestId): TrackedRequest {
   const firstAt = findFirstAttempt(step.record);
   const request =
     input.kind === "ask"
-      ? { kind: kindOf(input.ask), startedAt: firstAt ?? at, isRefused: false }
+      ? { kind: kindOf(input.request), startedAt: firstAt ?? at, isRefused: false }
       : recallWrite(step.cluster, requestId, at);
-  step.open.set(requestId, request);
+  step.openRequests.set(requestId, request);
   if (firstAt === undefined) emit(step, input.kind === "ask" ? "started" : "reopened", requestId, request);
   return request;
 }
 
 function end(trackingStep: TrackingStep, step: RequestStep, requestId: RequestId): void {
-  emit(trackingStep, step, requestId, present(trackingStep.open.get(requestId), "the request that ends"));
-  trackingStep.open.delete(requestId);
+  emit(trackingStep, step, requestId, assertDefined(trackingStep.openRequests.get(requestId), "the request that ends"));
+  trackingStep.openRequests.delete(requestId);
 }
 
 const REFUSALS: ReadonlySet<ClientReply["answer"]["kind"]> = new Set([
@@ -102,12 +102,13 @@ function trackReply(openRequests: OpenRequests, { requestId, answer: { kind } }:
 }
 
 function trackOutcome(step: TrackingStep, { event, willRetry }: Extract<ClientEffect, { kind: "report" }>): void {
-  const { open, record, cluster } = step;
+  const { openRequests, record, cluster } = step;
   const { requestId } = event;
   switch (event.kind) {
     case "writeAcknowledged":
-      if (open.has(requestId)) end(step, "succeeded", requestId);
-      else emit(step, "succeededLate", requestId, recallWrite(cluster, requestId, between(event.latency, record.at)));
+      if (openRequests.has(requestId)) end(step, "succeeded", requestId);
+      else
+        emit(step, "succeededLate", requestId, recallWrite(cluster, requestId, timeBetween(event.latency, record.at)));
       break;
     case "answered":
       end(step, "succeeded", requestId);
@@ -117,7 +118,7 @@ function trackOutcome(step: TrackingStep, { event, willRetry }: Extract<ClientEf
       break;
     case "writeFailed":
     case "unanswered":
-      if (willRetry) open.delete(requestId);
+      if (willRetry) openRequests.delete(requestId);
       else end(step, "failed", requestId);
       break;
     case "skipped":

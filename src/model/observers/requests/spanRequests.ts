@@ -1,5 +1,5 @@
 /** The account of client requests for a part of a run. Requests that are open at its start count as starting then. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { clientSlotOf } from "../../../base/ids.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import { REQUEST_KINDS, type RequestEvent } from "../../protocol/requests/requests.ts";
@@ -29,7 +29,7 @@ export function observeSpanRequests(state: ClusterState): SpanRequests {
   const adoptEarlierWrite = ({ client, requestId, startedAt }: RequestEvent): void => {
     if (startedAt >= from || requestId === undefined || inheritedIds.has(requestId)) return;
     inheritedIds.add(requestId);
-    const stream = present(account.writes[clientSlotOf(client)], "the client of a write");
+    const stream = assertDefined(account.writes[clientSlotOf(client)], "the client of a write");
     stream.counts.requests += 1;
     stream.counts.failed += 1;
     stream.unknown += 1;

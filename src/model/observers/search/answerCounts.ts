@@ -10,7 +10,7 @@ import type { SearchQualityCounts } from "../../protocol/frame.ts";
 import type { Neighbour, WriteOperation } from "../../protocol/item.ts";
 import type { ClientReply, ReadQuery } from "../../protocol/network/messages.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
-import { bestOfTruth, type GroundTruth } from "../groundTruth.ts";
+import { findTrueNeighbours, type GroundTruth } from "../groundTruth.ts";
 import {
   type OwnReadsState,
   recordOwnAnswer,
@@ -18,7 +18,7 @@ import {
   recordQuestion,
   recordUnanswered,
   type ShownItem,
-  shownByRead,
+  versionsShownByRead,
 } from "./missedOwnWrites.ts";
 import {
   type AnswererState,
@@ -26,12 +26,12 @@ import {
   isStale,
   isStaleRead,
   type JudgedAnswer,
+  latestAcknowledged,
   type TruthAtRequest,
-  truthNow,
 } from "./staleAnswers.ts";
 
 interface OpenSearch {
-  readonly best: readonly Neighbour[];
+  readonly trueNearest: readonly Neighbour[];
   readonly k: number;
   /** Number of acknowledged writes before the search was asked. */
   readonly changes: number;
@@ -40,33 +40,33 @@ interface OpenSearch {
 /** An item's newest acknowledged version when a read began, or before a write. */
 interface PastItemState {
   readonly id: string;
-  readonly stood: TruthAtRequest | undefined;
+  readonly truthAtRequest: TruthAtRequest | undefined;
 }
 
 /** Open reads, open searches and the counts, as plain data. */
 export interface AnswerCountState {
-  readonly open: Map<RequestId, OpenSearch>;
-  readonly reads: Map<RequestId, PastItemState>;
+  readonly openSearches: Map<RequestId, OpenSearch>;
+  readonly openReads: Map<RequestId, PastItemState>;
   /**
-   * The previous item state for each write acknowledged since the oldest open search began. `settled` counts earlier
-   * writes.
+   * The previous item state for each write acknowledged since the oldest open search began. `droppedCount` counts
+   * earlier writes.
    */
-  replaced: PastItemState[];
-  settled: number;
+  pastStates: PastItemState[];
+  droppedCount: number;
   readonly counts: { -readonly [Name in keyof SearchQualityCounts]: SearchQualityCounts[Name] };
-  readonly own: OwnReadsState;
+  readonly ownReads: OwnReadsState;
 }
 
 export function createAnswerCounts(): AnswerCountState {
   const faults = { outdated: 0, missing: 0, ghost: 0, skipped: 0 };
   const zeroCounts = { right: 0, wrong: 0, ...faults, empty: 0, stale: 0 };
   return {
-    open: new Map(),
-    reads: new Map(),
-    replaced: [],
-    settled: 0,
-    counts: { ...zeroCounts, lastRightAt: undefined },
-    own: new Map(),
+    openSearches: new Map(),
+    openReads: new Map(),
+    pastStates: [],
+    droppedCount: 0,
+    counts: { ...zeroCounts, lastCorrectAt: undefined },
+    ownReads: new Map(),
   };
 }
 
@@ -78,25 +78,32 @@ export function countClientAnswers(
   client: ClientId,
   { at, input, effects }: ClientRecord,
 ): void {
-  const { own } = answerCounts;
+  const { ownReads } = answerCounts;
   for (const effect of effects) {
     if (effect.kind === "send") {
       if (input.kind !== "ask") continue;
       const { message } = effect;
       if (message.kind !== "readRequest") continue;
-      recordQuestion(own, client, message, at);
+      recordQuestion(ownReads, client, message, at);
       recordQuery(answerer.truth, answerCounts, message.requestId, message.question);
       continue;
     }
     const { event } = effect;
-    if (event.kind === "writeAcknowledged") recordOwnWrite(answerer.truth, own, client, event, at);
+    if (event.kind === "writeAcknowledged") recordOwnWrite(answerer.truth, ownReads, client, event, at);
     else if (event.kind === "unanswered") {
-      recordUnanswered(own, client, event.requestId);
+      recordUnanswered(ownReads, client, event.requestId);
       recordTimeout(answerCounts, event.requestId);
     } else if (event.kind === "answered" && input.kind === "message" && input.message.kind === "clientReply") {
       const { requestId, by, appliedTo, unsearchableTo } = event;
       const shownItems = checkAnswer(answerer, answerCounts, cluster, client, input.message, at);
-      recordOwnAnswer(answerer.truth, own, client, { requestId, at, by, appliedTo, unsearchableTo, shown: shownItems });
+      recordOwnAnswer(answerer.truth, ownReads, client, {
+        requestId,
+        at,
+        answeredBy: by,
+        appliedTo,
+        unsearchableTo,
+        shown: shownItems,
+      });
     }
   }
 }
@@ -108,34 +115,35 @@ function recordQuery(
   question: ReadQuery,
 ): void {
   if (question.kind === "get") {
-    answerCounts.reads.set(requestId, { id: question.id, stood: truthNow(truth, question.id) });
+    answerCounts.openReads.set(requestId, { id: question.id, truthAtRequest: latestAcknowledged(truth, question.id) });
     return;
   }
   const { query, k } = question;
-  const changes = answerCounts.settled + answerCounts.replaced.length;
-  answerCounts.open.set(requestId, { best: bestOfTruth(truth, query, k), k, changes });
+  const changes = answerCounts.droppedCount + answerCounts.pastStates.length;
+  answerCounts.openSearches.set(requestId, { trueNearest: findTrueNeighbours(truth, query, k), k, changes });
 }
 
 /** Keeps an item's newest acknowledged version for open searches. Call this before each write is acknowledged. */
 export function keepReplacedTruth(truth: GroundTruth, answerCounts: AnswerCountState, { id }: WriteOperation): void {
-  if (answerCounts.open.size === 0) answerCounts.settled += 1;
-  else answerCounts.replaced.push({ id, stood: truthNow(truth, id) });
+  if (answerCounts.openSearches.size === 0) answerCounts.droppedCount += 1;
+  else answerCounts.pastStates.push({ id, truthAtRequest: latestAcknowledged(truth, id) });
 }
 
 /** Removes an open search, and the item states that only it needed. */
 function close(answerCounts: AnswerCountState, requestId: RequestId): void {
-  if (!answerCounts.open.delete(requestId)) return;
+  if (!answerCounts.openSearches.delete(requestId)) return;
   // Searches are in the order in which they were asked.
   const oldest =
-    answerCounts.open.values().next().value?.changes ?? answerCounts.settled + answerCounts.replaced.length;
-  if (oldest > answerCounts.settled) {
-    answerCounts.replaced = answerCounts.replaced.slice(oldest - answerCounts.settled);
-    answerCounts.settled = oldest;
+    answerCounts.openSearches.values().next().value?.changes ??
+    answerCounts.droppedCount + answerCounts.pastStates.length;
+  if (oldest > answerCounts.droppedCount) {
+    answerCounts.pastStates = answerCounts.pastStates.slice(oldest - answerCounts.droppedCount);
+    answerCounts.droppedCount = oldest;
   }
 }
 
 function recordTimeout(answerCounts: AnswerCountState, requestId: RequestId): void {
-  answerCounts.reads.delete(requestId);
+  answerCounts.openReads.delete(requestId);
   close(answerCounts, requestId);
 }
 
@@ -146,7 +154,7 @@ function truthAtSearchStart(
   id: string,
 ): TruthAtRequest | undefined {
   const change = laterChanges.find((candidate) => candidate.id === id);
-  return change === undefined ? truthNow(acknowledged, id) : change.stood;
+  return change === undefined ? latestAcknowledged(acknowledged, id) : change.truthAtRequest;
 }
 
 /** Judges an answer and counts it. Returns the items in which the answer may lack one of the client's own writes. */
@@ -161,21 +169,22 @@ function checkAnswer(
   if (answer.kind !== "answered") return [];
   const { counts } = answerCounts;
   if (answer.answer.kind === "item") {
-    const read = answerCounts.reads.get(requestId);
-    answerCounts.reads.delete(requestId);
-    if (read !== undefined && isStaleRead(answerer, read.id, read.stood, answer.answer, answer)) counts.stale += 1;
-    return shownByRead(answerCounts.own, client, requestId, answer.answer);
+    const read = answerCounts.openReads.get(requestId);
+    answerCounts.openReads.delete(requestId);
+    if (read !== undefined && isStaleRead(answerer, read.id, read.truthAtRequest, answer.answer, answer))
+      counts.stale += 1;
+    return versionsShownByRead(answerCounts.ownReads, client, requestId, answer.answer);
   }
-  const search = answerCounts.open.get(requestId);
+  const search = answerCounts.openSearches.get(requestId);
   if (search === undefined) return [];
   const { neighbours } = answer.answer;
-  const laterChanges = answerCounts.replaced.slice(search.changes - answerCounts.settled);
-  const { best, k } = search;
+  const laterChanges = answerCounts.pastStates.slice(search.changes - answerCounts.droppedCount);
+  const { trueNearest, k } = search;
   const truthOf = (id: string) => truthAtSearchStart(answerer.truth, laterChanges, id);
-  const judgement = checkSearch(answerer, cluster, { best, k, standing: truthOf }, neighbours, answer);
+  const judgement = checkSearch(answerer, cluster, { trueNearest, k, truthOf }, neighbours, answer);
   close(answerCounts, requestId);
   if (isStale(judgement)) counts.stale += 1;
-  count(counts, judgement, neighbours.length === 0 && best.length > 0, at);
+  count(counts, judgement, neighbours.length === 0 && trueNearest.length > 0, at);
   const staleItems = [...judgement.outdated, ...judgement.ghosts].map(({ id, version }) => ({
     id,
     versions: [version],
@@ -194,6 +203,6 @@ function count(counts: AnswerCountState["counts"], judgement: JudgedAnswer, isEm
     if (isSkipped) counts.skipped += 1;
   } else {
     counts.right += 1;
-    counts.lastRightAt = at;
+    counts.lastCorrectAt = at;
   }
 }

@@ -50,7 +50,7 @@ class TopList {
   }
 
   /** True if the list can name the `k` nearest items, or all items of a smaller set. */
-  has(k: number): boolean {
+  canList(k: number): boolean {
     return this.#hasAllItems || this.items.length >= k;
   }
 
@@ -109,16 +109,16 @@ export class IncrementalTopK {
   readonly #queries: FixedQueries;
   readonly #k: number;
   readonly #lists: TopList[];
-  /** For each query, 1 if its nearest items may have changed since the last {@link untouch}. */
-  readonly touched: Uint8Array;
-  /** True if any query is {@link touched}. */
-  isTouched = true;
+  /** For each query, 1 if its nearest items may have changed since the last {@link markClean}. */
+  readonly isDirty: Uint8Array;
+  /** True if any query is {@link isDirty}. */
+  hasDirtyQuery = true;
 
   constructor(queries: FixedQueries, k: number, items: Iterable<Item>) {
     this.#queries = queries;
     this.#k = k;
     this.#lists = Array.from({ length: queries.count }, () => new TopList(k + SPARE_ITEMS));
-    this.touched = new Uint8Array(queries.count).fill(1);
+    this.isDirty = new Uint8Array(queries.count).fill(1);
     for (const item of items) {
       const scores = queries.scoresOf(item.embedding);
       for (let query = 0; query < queries.count; query += 1) this.#lists[query]?.insert(item, scores[query] ?? 0);
@@ -126,10 +126,10 @@ export class IncrementalTopK {
   }
 
   /** Applies `changes`, after which the set holds `items`. */
-  follow(changes: readonly ItemChange[], items: () => Iterable<Item>): void {
+  applyChanges(changes: readonly ItemChange[], items: () => Iterable<Item>): void {
     if (changes.length === 0) return;
     for (const change of changes) this.#change(change);
-    for (const [query, list] of this.#lists.entries()) if (!list.has(this.#k)) this.#renew(query, items());
+    for (const [query, list] of this.#lists.entries()) if (!list.canList(this.#k)) this.#renew(query, items());
   }
 
   /** The nearest items to a query, best first. Only the first `k` count; the others are spare. */
@@ -138,9 +138,9 @@ export class IncrementalTopK {
   }
 
   /** Marks all queries as unchanged. The probe calls this after it has read the changed ones. */
-  untouch(): void {
-    if (this.isTouched) this.touched.fill(0);
-    this.isTouched = false;
+  markClean(): void {
+    if (this.hasDirtyQuery) this.isDirty.fill(0);
+    this.hasDirtyQuery = false;
   }
 
   #change({ id, before, after }: ItemChange): void {
@@ -163,7 +163,7 @@ export class IncrementalTopK {
   }
 
   #markDirty(query: number): void {
-    this.touched[query] = 1;
-    this.isTouched = true;
+    this.isDirty[query] = 1;
+    this.hasDirtyQuery = true;
   }
 }

@@ -1,6 +1,6 @@
 /** Finds out if the last answer to a client lacked one of the client's own acknowledged writes. */
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
-import { between, type Micros } from "../../../base/units.ts";
+import { type Micros, timeBetween } from "../../../base/units.ts";
 import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { ReadRequest, StoreAnswer } from "../../protocol/network/messages.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
@@ -23,8 +23,8 @@ interface OpenRead {
 
 interface OwnReads {
   /** The newest write of each item, in the order in which these writes were acknowledged. */
-  readonly saved: Map<string, OwnWrite>;
-  readonly asked: Map<RequestId, OpenRead>;
+  readonly ownWrites: Map<string, OwnWrite>;
+  readonly openReads: Map<RequestId, OpenRead>;
   missed: MissedWrite | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface ShownItem {
 interface ReceivedAnswer {
   readonly requestId: RequestId;
   readonly at: Micros;
-  readonly by: ReplicaId;
+  readonly answeredBy: ReplicaId;
   readonly appliedTo: Version;
   readonly unsearchableTo?: Version | undefined;
   /** Items in which the answer may lack a write of the client. */
@@ -56,26 +56,26 @@ type ReadAnswer = Extract<StoreAnswer, { readonly kind: "item" }>;
 function readsOf(state: OwnReadsState, client: ClientId): OwnReads {
   const existing = state.get(client);
   if (existing !== undefined) return existing;
-  const ownReads: OwnReads = { saved: new Map(), asked: new Map(), missed: undefined };
+  const ownReads: OwnReads = { ownWrites: new Map(), openReads: new Map(), missed: undefined };
   state.set(client, ownReads);
   return ownReads;
 }
 
 /** Remembers an acknowledged write of `client`, for which its later reads and searches will be checked. */
 export function recordOwnWrite(
-  { peers }: GroundTruth,
+  { leaderless }: GroundTruth,
   state: OwnReadsState,
   client: ClientId,
   { requestId, operation: { id, kind }, version }: Pick<AcknowledgedWrite, "requestId" | "operation" | "version">,
   at: Micros,
 ): void {
-  const { saved } = readsOf(state, client);
-  const previous = saved.get(id);
+  const { ownWrites } = readsOf(state, client);
+  const previous = ownWrites.get(id);
   if (previous !== undefined && compareVersions(previous.version, version) > 0) return;
-  saved.delete(id);
-  saved.set(id, { version, outdatedAt: peers?.began.get(requestId), at, deleted: kind === "delete" });
-  const oldest = saved.keys().next().value;
-  if (saved.size > MAX_OWN_WRITES && oldest !== undefined) saved.delete(oldest);
+  ownWrites.delete(id);
+  ownWrites.set(id, { version, outdatedAt: leaderless?.startTimes.get(requestId), at, deleted: kind === "delete" });
+  const oldest = ownWrites.keys().next().value;
+  if (ownWrites.size > MAX_OWN_WRITES && oldest !== undefined) ownWrites.delete(oldest);
 }
 
 /** Remembers a read or search that `client` has begun. */
@@ -85,28 +85,32 @@ export function recordQuestion(
   { requestId, question }: ReadRequest,
   at: Micros,
 ): void {
-  readsOf(state, client).asked.set(requestId, { at, id: question.kind === "get" ? question.id : undefined });
+  readsOf(state, client).openReads.set(requestId, { at, id: question.kind === "get" ? question.id : undefined });
 }
 
 /** Forgets a read that timed out. */
 export function recordUnanswered(state: OwnReadsState, client: ClientId, requestId: RequestId): void {
-  readsOf(state, client).asked.delete(requestId);
+  readsOf(state, client).openReads.delete(requestId);
 }
 
 /** The client's own write of `id`, if it was acknowledged before the read `requestId` began. */
-function acknowledgedBefore({ saved, asked }: OwnReads, requestId: RequestId, id: string): OwnWrite | undefined {
-  const [ownWrite, question] = [saved.get(id), asked.get(requestId)];
+function acknowledgedBefore(
+  { ownWrites, openReads }: OwnReads,
+  requestId: RequestId,
+  id: string,
+): OwnWrite | undefined {
+  const [ownWrite, question] = [ownWrites.get(id), openReads.get(requestId)];
   return ownWrite !== undefined && question !== undefined && ownWrite.at <= question.at ? ownWrite : undefined;
 }
 
 /** Versions that the answer to a read shows of the item that `client` asked for. */
-export function shownByRead(
+export function versionsShownByRead(
   state: OwnReadsState,
   client: ClientId,
   requestId: RequestId,
   { item, siblings = [] }: ReadAnswer,
 ): readonly ShownItem[] {
-  const id = readsOf(state, client).asked.get(requestId)?.id;
+  const id = readsOf(state, client).openReads.get(requestId)?.id;
   if (id === undefined) return [];
   return [{ id, versions: item === undefined ? [] : [item, ...siblings].map(({ version }) => version) }];
 }
@@ -122,9 +126,9 @@ function missesOwnWrite(
   const isOlder = (version: Version) => compareToTruth(truth, id, version, ownWrite) < 0;
   if (versions.length > 0) return versions.every(isOlder);
   if (ownWrite.deleted) return false;
-  if (truth.peers === undefined) return !isReplacedBy(truth, id, ownWrite.version, appliedTo);
+  if (truth.leaderless === undefined) return !isReplacedBy(truth, id, ownWrite.version, appliedTo);
   // The answer to a read of a single item carries the version of a delete, unless the delete is forgotten.
-  return isSearch || (!isForgotten(truth.peers, id, ownWrite, appliedTo) && isOlder(appliedTo));
+  return isSearch || (!isForgotten(truth.leaderless, id, ownWrite, appliedTo) && isOlder(appliedTo));
 }
 
 /** Checks an answer to `client`. The newest own write that it lacks is kept as `missedItems` until the next answer. */
@@ -134,9 +138,9 @@ export function recordOwnAnswer(
   client: ClientId,
   answer: ReceivedAnswer,
 ): void {
-  const { requestId, at, by, appliedTo, shown } = answer;
+  const { requestId, at, answeredBy, appliedTo, shown } = answer;
   const ownReads = readsOf(state, client);
-  const isSearch = ownReads.asked.get(requestId)?.id === undefined;
+  const isSearch = ownReads.openReads.get(requestId)?.id === undefined;
   const missedItems = shown
     .flatMap((item) => {
       const ownWrite = acknowledgedBefore(ownReads, requestId, item.id);
@@ -145,17 +149,17 @@ export function recordOwnAnswer(
         : [];
     })
     .sort((a, b) => b.own.at - a.own.at)[0];
-  ownReads.asked.delete(requestId);
+  ownReads.openReads.delete(requestId);
   ownReads.missed =
     missedItems === undefined
       ? undefined
       : {
           id: missedItems.id,
           deleted: missedItems.own.deleted,
-          age: between(missedItems.own.at, at),
-          by,
-          behind: compareVersions(missedItems.own.version, appliedTo) > 0,
+          age: timeBetween(missedItems.own.at, at),
+          answeredBy,
+          wasReplicaBehind: compareVersions(missedItems.own.version, appliedTo) > 0,
           ...(awaitedRefresh(truth, answer, missedItems.own.version) && { isUnsearchable: true }),
-          outstamped: missedItems.versions.some((version) => compareVersions(version, missedItems.own.version) > 0),
+          wasOutstamped: missedItems.versions.some((version) => compareVersions(version, missedItems.own.version) > 0),
         };
 }

@@ -1,15 +1,22 @@
 /** Checks every read and search against the writes that were acknowledged before it began. */
 import type { ClientId } from "../../../base/ids.ts";
-import { between, type Micros, toSeconds } from "../../../base/units.ts";
+import { type Micros, timeBetween, toSeconds } from "../../../base/units.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
 import { compareVersions, type Neighbour, type Version } from "../../protocol/item.ts";
 import type { ClientReply, ReadQuery, StoreAnswer } from "../../protocol/network/messages.ts";
 import type { Observer } from "../combineObservers.ts";
-import { bestOfTruth } from "../groundTruth.ts";
+import { findTrueNeighbours } from "../groundTruth.ts";
 import { monitorOf, type RunMonitor } from "../monitor.ts";
 import type { OwnWrite } from "./missedOwnWrites.ts";
-import { type AnswerSource, checkSearch, isStale, isStaleRead, type TruthAtRequest, truthNow } from "./staleAnswers.ts";
+import {
+  type AnswerSource,
+  checkSearch,
+  isStale,
+  isStaleRead,
+  latestAcknowledged,
+  type TruthAtRequest,
+} from "./staleAnswers.ts";
 
 interface ReadReport {
   /** Number of answers, to reads and searches. */
@@ -26,10 +33,10 @@ interface ReadReport {
 
 /** What a read or search should return, as of its start. */
 type ExpectedResult =
-  | { readonly kind: "get"; readonly id: string; readonly stood: TruthAtRequest | undefined }
+  | { readonly kind: "get"; readonly id: string; readonly truthAtRequest: TruthAtRequest | undefined }
   | {
       readonly kind: "search";
-      readonly best: readonly Neighbour[];
+      readonly trueNearest: readonly Neighbour[];
       readonly k: number;
       readonly askedAt: Micros;
     };
@@ -37,7 +44,7 @@ type ExpectedResult =
 /** An answer, as its client heard it at time `at`. */
 interface ReceivedAnswer {
   readonly answer: StoreAnswer;
-  readonly by: AnswerSource;
+  readonly source: AnswerSource;
   readonly at: Micros;
 }
 
@@ -71,7 +78,7 @@ export class ReadQuality {
   }
 
   readonly observer: Observer = {
-    restored: () => this.#history.clear(),
+    onRestore: () => this.#history.clear(),
     client: (_: ClientId, { at, input, effects }) => {
       for (const effect of effects) {
         if (effect.kind === "send" && input.kind === "ask") {
@@ -89,7 +96,7 @@ export class ReadQuality {
   };
 
   /** Creates a tracker for a copy of the run. It inherits the open reads and acknowledged writes, but no results. */
-  carriedOn(copiedState: ClusterState): ReadQuality {
+  cloneForRunCopy(copiedState: ClusterState): ReadQuality {
     const next = new ReadQuality(copiedState);
     for (const [requestId, expected] of this.#expectations) next.#expectations.set(requestId, expected);
     for (const [id, versions] of this.#history) next.#history.set(id, [...versions]);
@@ -115,7 +122,7 @@ export class ReadQuality {
   #acknowledged({ operation, version, requestId }: WriteAcknowledgedEvent, at: Micros): void {
     const { id, kind } = operation;
     const itemWrites = this.#history.get(id);
-    const outdatedAt = this.#monitor.truth.peers?.began.get(requestId);
+    const outdatedAt = this.#monitor.truth.leaderless?.startTimes.get(requestId);
     const acknowledgement = { version, deleted: kind === "delete", at, outdatedAt };
     if (itemWrites === undefined) this.#history.set(id, [acknowledgement]);
     else itemWrites.push(acknowledgement);
@@ -126,14 +133,14 @@ export class ReadQuality {
       this.#expectations.set(requestId, {
         kind: "get",
         id: question.id,
-        stood: truthNow(this.#monitor.truth, question.id),
+        truthAtRequest: latestAcknowledged(this.#monitor.truth, question.id),
       });
       return;
     }
     const { query, k } = question;
     this.#expectations.set(requestId, {
       kind: "search",
-      best: bestOfTruth(this.#monitor.truth, query, k),
+      trueNearest: findTrueNeighbours(this.#monitor.truth, query, k),
       k,
       askedAt: at,
     });
@@ -144,25 +151,28 @@ export class ReadQuality {
     if (expected === undefined || reply.answer.kind !== "answered") return;
     this.#expectations.delete(reply.requestId);
     this.#servedCount += 1;
-    const received = { answer: reply.answer.answer, by: reply.answer, at };
+    const received = { answer: reply.answer.answer, source: reply.answer, at };
     const isStaleAnswer =
       expected.kind === "get" ? this.#judgeGet(expected, received) : this.#judgeSearch(expected, received);
     if (isStaleAnswer) this.#stale += 1;
     if (isStaleAnswer && expected.kind === "get") this.staleReads += 1;
   }
 
-  #judgeGet({ id, stood }: Extract<ExpectedResult, { kind: "get" }>, { answer, by, at }: ReceivedAnswer): boolean {
-    if (answer.kind !== "item" || !isStaleRead(this.#monitor, id, stood, answer, by)) return false;
+  #judgeGet(
+    { id, truthAtRequest }: Extract<ExpectedResult, { kind: "get" }>,
+    { answer, source, at }: ReceivedAnswer,
+  ): boolean {
+    if (answer.kind !== "item" || !isStaleRead(this.#monitor, id, truthAtRequest, answer, source)) return false;
     if (answer.item !== undefined) this.#noteAge(id, answer.item.version, at);
     return true;
   }
 
-  #judgeSearch(expected: Extract<ExpectedResult, { kind: "search" }>, { answer, by, at }: ReceivedAnswer): boolean {
+  #judgeSearch(expected: Extract<ExpectedResult, { kind: "search" }>, { answer, source, at }: ReceivedAnswer): boolean {
     if (answer.kind !== "neighbours") return false;
-    const { best, k, askedAt } = expected;
+    const { trueNearest, k, askedAt } = expected;
     const truthOf = (id: string) => this.#latestAt(id, askedAt);
     const { cluster } = this.#state.config;
-    const judgement = checkSearch(this.#monitor, cluster, { best, k, standing: truthOf }, answer.neighbours, by);
+    const judgement = checkSearch(this.#monitor, cluster, { trueNearest, k, truthOf }, answer.neighbours, source);
     const { recall, outdated, ghosts } = judgement;
     this.#searches += 1;
     this.#recallSum += recall;
@@ -190,6 +200,6 @@ export class ReadQuality {
 
   #noteAge(id: string, version: Version, at: Micros): void {
     const supersededAt = this.#supersededAt(id, version, at);
-    if (supersededAt !== undefined) this.#oldest = Math.max(this.#oldest, toSeconds(between(supersededAt, at)));
+    if (supersededAt !== undefined) this.#oldest = Math.max(this.#oldest, toSeconds(timeBetween(supersededAt, at)));
   }
 }

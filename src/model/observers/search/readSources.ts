@@ -28,12 +28,12 @@ interface OpenRequest {
   /** The coordinator's number for its round of messages; undefined while the request is queued. */
   round: number | undefined;
   /** In order of arrival, starting with the coordinator. */
-  readonly heard: ReplicaId[];
+  readonly responders: ReplicaId[];
 }
 
 interface Coordinator {
   readonly incarnation: number | undefined;
-  open: OpenRequest[];
+  openRequests: OpenRequest[];
   newestRound: number;
 }
 
@@ -90,7 +90,7 @@ export class ReadSources {
     const incarnation = this.#cluster.members[slotOf(id)]?.incarnation;
     let coordinator = this.#coordinators.get(id);
     if (coordinator === undefined || coordinator.incarnation !== incarnation) {
-      coordinator = { incarnation, open: [], newestRound: -1 };
+      coordinator = { incarnation, openRequests: [], newestRound: -1 };
       this.#coordinators.set(id, coordinator);
     }
     if (flight !== undefined) this.#receive(id, coordinator, flight, at);
@@ -98,24 +98,31 @@ export class ReadSources {
       if (effect.kind === "send") this.#send(id, coordinator, effect.message);
       else if (effect.kind === "report" && effect.event.kind === "readsExpired") {
         const limit = at - (this.#cluster.config.cluster.queueTimeout ?? 0);
-        coordinator.open = coordinator.open.filter(
+        coordinator.openRequests = coordinator.openRequests.filter(
           ({ isRead, round, arrivedAt }) => !isRead || round !== undefined || arrivedAt > limit,
         );
       }
     }
   }
 
-  #receive(id: ReplicaId, { open }: Coordinator, { from, message }: InFlightMessage, arrivedAt: Micros): void {
+  #receive(id: ReplicaId, { openRequests }: Coordinator, { from, message }: InFlightMessage, arrivedAt: Micros): void {
     if (message.kind === "readProbeReply" || message.kind === "heldVersions") {
       const round = message.kind === "heldVersions" ? message.operation : message.readId;
-      const responders = open.findLast((request) => request.round === round)?.heard;
+      const responders = openRequests.findLast((request) => request.round === round)?.responders;
       if (isReplica(from) && responders?.includes(from) === false) responders.push(from);
     } else if (message.kind === "readRequest" || message.kind === "writeRequest") {
       const itemId = this.#findAskedItem(message);
       if (itemId === undefined) return;
       const isRead = message.kind === "readRequest";
-      open.push({ requestId: message.requestId, itemId, isRead, arrivedAt, round: undefined, heard: [id] });
-      if (open.length > MAX_OPEN_REQUESTS) open.shift();
+      openRequests.push({
+        requestId: message.requestId,
+        itemId,
+        isRead,
+        arrivedAt,
+        round: undefined,
+        responders: [id],
+      });
+      if (openRequests.length > MAX_OPEN_REQUESTS) openRequests.shift();
     }
   }
 
@@ -130,10 +137,10 @@ export class ReadSources {
   }
 
   #send(id: ReplicaId, coordinator: Coordinator, message: Message): void {
-    const { open } = coordinator;
+    const { openRequests } = coordinator;
     if (message.kind === "clientReply") {
-      const index = open.findIndex(({ requestId }) => requestId === message.requestId);
-      const [request] = index < 0 ? [] : open.splice(index, 1);
+      const index = openRequests.findIndex(({ requestId }) => requestId === message.requestId);
+      const [request] = index < 0 ? [] : openRequests.splice(index, 1);
       if (request?.isRead && request.round !== undefined) this.#quorums.set(message, this.#listCounted(id, request));
       return;
     }
@@ -141,12 +148,12 @@ export class ReadSources {
     if (startedRound === undefined || startedRound.round <= coordinator.newestRound) return;
     coordinator.newestRound = startedRound.round;
     // A busy replica takes the requests for one item in their order of arrival.
-    const request = open.find(({ round, itemId }) => round === undefined && itemId === startedRound.itemId);
+    const request = openRequests.find(({ round, itemId }) => round === undefined && itemId === startedRound.itemId);
     if (request !== undefined) request.round = startedRound.round;
   }
 
   /** Answers that arrive after the quorum is complete do not count, even if the reply has not left yet. */
-  #listCounted(id: ReplicaId, { heard }: OpenRequest): readonly ReplicaId[] {
+  #listCounted(id: ReplicaId, { responders }: OpenRequest): readonly ReplicaId[] {
     const rules = quorumRulesOf(
       { ...this.#cluster.config.cluster, readPolicy: "quorum" },
       committedMembers(this.#cluster),
@@ -154,7 +161,9 @@ export class ReadSources {
     );
     const countedReplicas = rules
       .readQuorum(id)
-      .flatMap(({ among, needed }) => heard.filter((replica) => among.includes(replica)).slice(0, needed));
+      .flatMap(({ electorate, needed }) =>
+        responders.filter((replica) => electorate.includes(replica)).slice(0, needed),
+      );
     return [...new Set(countedReplicas)].sort((a, b) => a - b);
   }
 }

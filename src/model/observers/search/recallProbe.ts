@@ -11,7 +11,7 @@ import { type EmbeddingModel, embedWithModel } from "../../vector/embeddingModel
 import { compareToCurrentTruth, type GroundTruth, isNewerThanTruth, itemIn, itemsIn } from "../groundTruth.ts";
 import { type ChangeLog, changesOf } from "../replication/itemChangeLog.ts";
 import type { ReplicaMirror } from "../replication/mirrorInterface.ts";
-import { tryMirrorOf, trySearchableMirrorOf } from "../replication/replicaMirror.ts";
+import { findMirror, findSearchableMirror } from "../replication/replicaMirror.ts";
 import { bufferRecallSample, type Outbox, reportToAll } from "../viewOutbox.ts";
 import { displacedByNewerWrites, versionPresenceNow } from "../writes/unacknowledgedWrites.ts";
 import { FixedQueries, IncrementalTopK } from "./incrementalTopK.ts";
@@ -66,14 +66,14 @@ class TrackedTopK {
   }
 
   /** Includes the latest changes. Returns false if too many have passed, and a new object is needed. */
-  follow(): boolean {
+  catchUp(): boolean {
     if (this.#log.count === this.#changes) return true;
-    const changes = this.#log.since(this.#changes);
+    const changes = this.#log.changesSince(this.#changes);
     if (changes === undefined) return false;
     const displayedChanges = changes.map(({ id, before, after }) => {
       return { id, before: before && this.#toDisplayed(before), after: after && this.#toDisplayed(after) };
     });
-    this.lists.follow(displayedChanges, this.#items);
+    this.lists.applyChanges(displayedChanges, this.#items);
     this.#changes = this.#log.count;
     return true;
   }
@@ -82,7 +82,7 @@ class TrackedTopK {
 /** The last result of the probe for one replica. */
 interface ReplicaProbeResult {
   readonly mirror: ReplicaMirror;
-  readonly followed: TrackedTopK;
+  readonly topK: TrackedTopK;
   /** For each query, the number of acknowledged items that the replica found, or lacks only because of newer writes. */
   readonly hits: Uint32Array;
   /** For each query, 1 if the replica lacked acknowledged items. It is then counted again: the reason can change. */
@@ -120,12 +120,12 @@ class Probe {
   readonly #queries: FixedQueries;
   readonly k: number;
   readonly model: EmbeddingModel;
-  readonly #mirrorOf: typeof tryMirrorOf;
+  readonly #mirrorOf: typeof findMirror;
   #expectedTopK: TrackedTopK;
   readonly #probeResults: (ReplicaProbeResult | undefined)[] = [];
 
   constructor({ workload, config }: ClusterView, truth: GroundTruth, items: ProbedItems) {
-    this.#mirrorOf = items === "applied" ? tryMirrorOf : trySearchableMirrorOf;
+    this.#mirrorOf = items === "applied" ? findMirror : findSearchableMirror;
     this.model = modelInUse(workload, config.workload.clients);
     this.#queries = queriesFor(workload.catalogue, this.model);
     this.k = config.workload.k;
@@ -133,10 +133,10 @@ class Probe {
   }
 
   /** Recall by slot, as {@link recallNow} returns it. */
-  ask({ members }: ClusterView, truth: GroundTruth): readonly number[] {
-    if (!this.#expectedTopK.follow()) this.#expectedTopK = this.#expectedTopKOf(truth);
+  measure({ members }: ClusterView, truth: GroundTruth): readonly number[] {
+    if (!this.#expectedTopK.catchUp()) this.#expectedTopK = this.#expectedTopKOf(truth);
     const recall = members.map((member, slot) => this.#measureReplica(member, slot, truth));
-    this.#expectedTopK.lists.untouch();
+    this.#expectedTopK.lists.markClean();
     return recall;
   }
 
@@ -146,7 +146,7 @@ class Probe {
     return new TrackedTopK(
       this.#queries,
       this.k,
-      changesOf(acknowledged.truth),
+      changesOf(acknowledged.latestById),
       () => itemsIn(acknowledged, model),
       inModel,
     );
@@ -159,27 +159,26 @@ class Probe {
       return Number.NaN;
     }
     const cached = this.#probeResults[slot];
-    const probeResult =
-      cached?.mirror === mirror && cached.followed.follow() ? cached : this.#createProbeResult(mirror);
+    const probeResult = cached?.mirror === mirror && cached.topK.catchUp() ? cached : this.#createProbeResult(mirror);
     this.#probeResults[slot] = probeResult;
-    const replicaLists = probeResult.followed.lists;
-    if (this.#expectedTopK.lists.isTouched || replicaLists.isTouched || probeResult.lacking.includes(1)) {
+    const replicaLists = probeResult.topK.lists;
+    if (this.#expectedTopK.lists.hasDirtyQuery || replicaLists.hasDirtyQuery || probeResult.lacking.includes(1)) {
       probeResult.recall = this.#recall(probeResult, member, truth);
     }
-    replicaLists.untouch();
+    replicaLists.markClean();
     return probeResult.recall;
   }
 
   /** Recall over all queries. Only queries whose nearest items may have changed are counted again. */
   #recall(probeResult: ReplicaProbeResult, member: Member, acknowledged: GroundTruth): number {
     const expectedLists = this.#expectedTopK.lists;
-    const replicaLists = probeResult.followed.lists;
+    const replicaLists = probeResult.topK.lists;
     const { hits, lacking } = probeResult;
     let [expectedTotal, sum] = [0, 0];
     for (let query = 0; query < hits.length; query += 1) {
       const expected = expectedLists.nearest(query);
       const expectedCount = Math.min(this.k, expected.length);
-      if (expectedLists.touched[query] === 1 || replicaLists.touched[query] === 1 || lacking[query] === 1) {
+      if (expectedLists.isDirty[query] === 1 || replicaLists.isDirty[query] === 1 || lacking[query] === 1) {
         const hitCount = hitsAmong(acknowledged, expected, replicaLists.nearest(query), this.k);
         lacking[query] = Number(hitCount < expectedCount);
         hits[query] =
@@ -194,12 +193,7 @@ class Probe {
   }
 
   /** Number of acknowledged items that a replica lacks only because of newer writes. */
-  #countUnconfirmed(
-    query: number,
-    { mirror, followed }: ReplicaProbeResult,
-    { disk }: Member,
-    truth: GroundTruth,
-  ): number {
+  #countUnconfirmed(query: number, { mirror, topK }: ReplicaProbeResult, { disk }: Member, truth: GroundTruth): number {
     const neighboursIn = (lists: IncrementalTopK): readonly Neighbour[] =>
       lists
         .nearest(query)
@@ -208,18 +202,18 @@ class Probe {
           return { id, version, score: this.#queries.scoresOf(embedding)[query] ?? 0 };
         });
     return displacedByNewerWrites({
-      best: neighboursIn(this.#expectedTopK.lists),
+      trueNearest: neighboursIn(this.#expectedTopK.lists),
       k: this.k,
-      neighbours: neighboursIn(followed.lists),
+      neighbours: neighboursIn(topK.lists),
       isUnconfirmed: (neighbour) => isNewerThanTruth(truth, neighbour),
-      held: (item) => versionPresenceNow(truth, mirror, disk, item),
+      presenceOf: (item) => versionPresenceNow(truth, mirror, disk, item),
     }).length;
   }
 
   #createProbeResult(mirror: ReplicaMirror): ReplicaProbeResult {
     const tracked = new TrackedTopK(this.#queries, this.k, mirror.changes, () => mirror.items.values());
     const { count } = this.#queries;
-    return { mirror, followed: tracked, hits: new Uint32Array(count), lacking: new Uint8Array(count), recall: 1 };
+    return { mirror, topK: tracked, hits: new Uint32Array(count), lacking: new Uint8Array(count), recall: 1 };
   }
 }
 
@@ -245,7 +239,7 @@ export function recallNow(
     probe = new Probe(state, truth, items);
     probes[items].set(truth, probe);
   }
-  return probe.ask(state, truth);
+  return probe.measure(state, truth);
 }
 
 /** Live replicas whose `recall` is NaN: their stores differ from their disks. */

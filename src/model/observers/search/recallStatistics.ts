@@ -31,7 +31,7 @@ class Tally {
   #sum = 0;
   #minimum = Number.POSITIVE_INFINITY;
 
-  note(recall: number): void {
+  record(recall: number): void {
     this.#count += 1;
     this.#sum += recall;
     this.#minimum = Math.min(this.#minimum, recall);
@@ -58,7 +58,7 @@ export class RecallProbe {
   }
 
   readonly observer: Observer = {
-    second: (at) => {
+    onSecond: (at) => {
       this.latest = null;
       const { truth } = monitorOf(this.#state);
       const sample = recallNow(this.#state, truth);
@@ -71,10 +71,10 @@ export class RecallProbe {
         // Only voters answer searches.
         if (Number.isNaN(recall) || membershipOf(this.#state, replicaId(slot + 1)) !== "voter") continue;
         this.latest = Math.min(this.latest ?? 1, recall);
-        this.#overall.note(recall);
-        this.#ifRefreshed?.note(refreshedSample[slot] ?? recall);
+        this.#overall.record(recall);
+        this.#ifRefreshed?.record(refreshedSample[slot] ?? recall);
         this.#replicas[slot] ??= new Tally();
-        this.#replicas[slot].note(recall);
+        this.#replicas[slot].record(recall);
       }
     },
   };

@@ -21,14 +21,14 @@ export interface TruthAtRequest extends Pick<ItemTruth, "version" | "outdatedAt"
 }
 
 /** The newest acknowledged version of an item now, which may be the initial one; undefined if there is none. */
-export function truthNow({ truth, peers }: GroundTruth, id: string): TruthAtRequest | undefined {
-  const latest = truth.get(id);
+export function latestAcknowledged({ latestById, leaderless }: GroundTruth, id: string): TruthAtRequest | undefined {
+  const latest = latestById.get(id);
   if (latest === undefined) return undefined;
   const { version, item, outdatedAt } = latest;
   const truthAtRequest = { version, deleted: item === undefined, outdatedAt };
-  return peers === undefined
+  return leaderless === undefined
     ? truthAtRequest
-    : { ...truthAtRequest, isDeleting: explainsAbsence(newestOpenDelete(peers, id), version) };
+    : { ...truthAtRequest, isDeleting: explainsAbsence(newestOpenDelete(leaderless, id), version) };
 }
 
 /** Data that tells which writes a replica had applied when it gave an answer. */
@@ -59,10 +59,10 @@ export function awaitedRefresh(
 /** The acknowledged items when a search began. */
 interface ExpectedAnswer {
   /** The nearest acknowledged items, best first; `k` were asked for. */
-  readonly best: readonly Neighbour[];
+  readonly trueNearest: readonly Neighbour[];
   readonly k: number;
   /** An item's newest acknowledged version. It may be undefined if the item was not written since the run began. */
-  standing(id: string): TruthAtRequest | undefined;
+  truthOf(id: string): TruthAtRequest | undefined;
 }
 
 export interface JudgedAnswer {
@@ -92,7 +92,7 @@ function presenceWhenAnswered(
   { id, version }: Neighbour,
 ): VersionPresence {
   // Without a leader, an answer combines several replicas, and any of them may have had a newer write.
-  if (truth.peers !== undefined) return hasNewer(truth.peers, id, version) ? "ahead" : "lacking";
+  if (truth.leaderless !== undefined) return hasNewer(truth.leaderless, id, version) ? "ahead" : "lacking";
   if (isReplacedBy(truth, id, version, appliedTo)) return "ahead";
   return truth.lineage.contains(appliedTo, version) ? "held" : "lacking";
 }
@@ -101,7 +101,7 @@ function presenceWhenAnswered(
 export function checkSearch(
   answerer: AnswererState,
   cluster: ClusterConfig,
-  { best, k, standing }: ExpectedAnswer,
+  { trueNearest, k, truthOf }: ExpectedAnswer,
   neighbours: readonly Neighbour[],
   source: AnswerSource,
 ): JudgedAnswer {
@@ -109,38 +109,40 @@ export function checkSearch(
   const resultById = new Map(neighbours.map((neighbour) => [neighbour.id, neighbour]));
   const isFound = ({ id, version }: Neighbour) => {
     const result = resultById.get(id);
-    return result !== undefined && compareToTruth(truth, id, result.version, standing(id) ?? { version }) >= 0;
+    return result !== undefined && compareToTruth(truth, id, result.version, truthOf(id) ?? { version }) >= 0;
   };
   const outdatedResults = neighbours.filter(({ id, version }) => {
-    const truthAtRequest = standing(id);
+    const truthAtRequest = truthOf(id);
     return truthAtRequest !== undefined && compareToTruth(truth, id, version, truthAtRequest) < 0;
   });
   const isUnconfirmed = ({ id, version }: Neighbour) => {
-    const truthAtRequest = standing(id);
+    const truthAtRequest = truthOf(id);
     return truthAtRequest === undefined
       ? !isInitialVersion(version)
       : compareToTruth(truth, id, version, truthAtRequest) > 0;
   };
   const presenceOf = (item: Neighbour) => presenceWhenAnswered(answerer, source, item);
-  const hits = best.filter(isFound).length;
+  const hits = trueNearest.filter(isFound).length;
   const excusedCount =
-    hits === best.length ? 0 : displacedByNewerWrites({ best, k, neighbours, isUnconfirmed, held: presenceOf }).length;
-  const absentItems = best.filter((item) => !resultById.has(item.id) && hasPlaceFor(neighbours, k, item));
+    hits === trueNearest.length
+      ? 0
+      : displacedByNewerWrites({ trueNearest, k, neighbours, isUnconfirmed, presenceOf }).length;
+  const absentItems = trueNearest.filter((item) => !resultById.has(item.id) && hasPlaceFor(neighbours, k, item));
   // An exact search finds every item that has a place in the answer. That includes a search during a rebuild of the
   // index, whose answer therefore has no skipped item either.
   const isApproximate = indexSettingsOf(cluster, source.answeredBy) !== undefined;
   // While two embedding models are in use, a search passes over the items of the other model, though they are there.
-  const passesOver: VersionPresence = truth.peers !== undefined && truth.isMixed ? "lacking" : "held";
+  const passesOver: VersionPresence = truth.leaderless !== undefined && truth.isMixed ? "lacking" : "held";
   const isSkipped = (item: Neighbour) => (isApproximate || truth.isMixed) && presenceOf(item) === passesOver;
   const missing = absentItems.filter((item) => presenceOf(item) !== "ahead" && !isSkipped(item));
   return {
-    recall: best.length === 0 ? 1 : (hits + excusedCount) / best.length,
-    outdated: outdatedResults.filter(({ id }) => standing(id)?.deleted === false),
-    ghosts: outdatedResults.filter(({ id }) => standing(id)?.deleted === true),
+    recall: trueNearest.length === 0 ? 1 : (hits + excusedCount) / trueNearest.length,
+    outdated: outdatedResults.filter(({ id }) => truthOf(id)?.deleted === false),
+    ghosts: outdatedResults.filter(({ id }) => truthOf(id)?.deleted === true),
     missing,
     skipped: absentItems.filter(isSkipped),
     unsearchable: [...outdatedResults, ...missing].filter((item) =>
-      awaitedRefresh(truth, source, (standing(item.id) ?? item).version),
+      awaitedRefresh(truth, source, (truthOf(item.id) ?? item).version),
     ),
   };
 }
@@ -173,10 +175,10 @@ export function isStaleRead(
   // If several versions are shown, one of them has to be right.
   if (item !== undefined)
     return [item, ...siblings].every(({ version }) => compareToTruth(truth, id, version, truthAtRequest) < 0);
-  if (truth.peers !== undefined) {
+  if (truth.leaderless !== undefined) {
     return (
       !truthAtRequest.deleted &&
-      !isForgotten(truth.peers, id, truthAtRequest, appliedTo) &&
+      !isForgotten(truth.leaderless, id, truthAtRequest, appliedTo) &&
       compareToTruth(truth, id, appliedTo, truthAtRequest) < 0
     );
   }

@@ -5,7 +5,7 @@ import { compareVersions, isWrite } from "../../protocol/item.ts";
 import type { Entry } from "../../protocol/replication/log.ts";
 import { versionOf } from "../../replica/log.ts";
 import type { GroundTruth } from "../groundTruth.ts";
-import { trySearchableMirrorOf } from "../replication/replicaMirror.ts";
+import { findSearchableMirror } from "../replication/replicaMirror.ts";
 
 /** The applied entries that searches on `member` do not reflect yet. */
 function listUnsearchableEntries({ alive, status: { refresh, lastApplied }, disk }: Member): readonly Entry[] {
@@ -19,13 +19,13 @@ export function countUnsearchableWrites(member: Member): number {
 }
 
 /** The ids of the items whose newest acknowledged write `member` has applied, but does not show in searches yet. */
-export function listUnsearchableIds(member: Member, { truth }: GroundTruth): readonly string[] {
+export function listUnsearchableIds(member: Member, { latestById }: GroundTruth): readonly string[] {
   return listUnsearchableEntries(member).flatMap((entry) => {
     if (!isWrite(entry.operation)) return [];
     const { id, kind } = entry.operation;
-    const latest = truth.get(id);
+    const latest = latestById.get(id);
     if (latest === undefined || compareVersions(latest.version, versionOf(entry)) !== 0) return [];
     // Deleting an item that never became searchable changes no result.
-    return kind === "delete" && trySearchableMirrorOf(member)?.items.has(id) !== true ? [] : [id];
+    return kind === "delete" && findSearchableMirror(member)?.items.has(id) !== true ? [] : [id];
   });
 }

@@ -1,6 +1,6 @@
 /** Tracks the user's searches: which replicas took part, and how good the answer was. This data is not hashed. */
 import { type ClientId, isReplica, type ReplicaId } from "../../../base/ids.ts";
-import { between, type Micros } from "../../../base/units.ts";
+import { type Micros, timeBetween } from "../../../base/units.ts";
 import type { ClientEffect } from "../../client/stepContext.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClientRecord, InFlightMessage } from "../../cluster/world.ts";
@@ -14,8 +14,14 @@ import type { Effect } from "../../protocol/replication/step.ts";
 import type { UserSearch, UserSearchHit } from "../../protocol/requests/receipt.ts";
 import { itemOf } from "../../replica/itemStore.ts";
 import { entryAt, logEnd } from "../../replica/log.ts";
-import { bestOfTruth, type GroundTruth, isNewerThanTruth, nearestOfTruth } from "../groundTruth.ts";
-import { type AnswererState, checkSearch, type JudgedAnswer, type TruthAtRequest, truthNow } from "./staleAnswers.ts";
+import { findTrueNearestItems, findTrueNeighbours, type GroundTruth, isNewerThanTruth } from "../groundTruth.ts";
+import {
+  type AnswererState,
+  checkSearch,
+  type JudgedAnswer,
+  latestAcknowledged,
+  type TruthAtRequest,
+} from "./staleAnswers.ts";
 
 /** Number of latest searches that are kept. */
 const MAX_SEARCHES = 4;
@@ -26,10 +32,13 @@ type Part = UserSearch["parts"][number];
 export interface UserSearchState extends Writable<UserSearch> {
   readonly query: Embedding;
   /** The nearest acknowledged items when the search was asked, best first. */
-  readonly best: readonly Neighbour[];
+  readonly trueNearest: readonly Neighbour[];
   /** The newest acknowledged versions, when the search was asked, of items that have changed since, by item id. */
-  readonly stood: Map<string, TruthAtRequest | undefined>;
-  /** The contents of the versions in the replies and in `best`, because a reply carries only ids, scores and versions. */
+  readonly truthsAtRequest: Map<string, TruthAtRequest | undefined>;
+  /**
+   * The contents of the versions in the replies and in `trueNearest`, because a reply carries only ids, scores and
+   * versions.
+   */
   readonly items: Item[];
   readonly sentTo: ReplicaId[];
   /** The request id of the attempt that the client is waiting for; undefined between a timeout and its retry. */
@@ -58,11 +67,11 @@ export function trackUserSearch(
     k,
     policy: settings.readPolicy,
     kind: kindOfCluster(settings),
-    wanted: effectiveReadPolicy(settings) === "quorum" ? settings.readQuorum : 1,
+    quorumSize: effectiveReadPolicy(settings) === "quorum" ? settings.readQuorum : 1,
     askedAt: cluster.now,
-    best: bestOfTruth(truth, query, k),
-    items: nearestOfTruth(truth, query, k).map(({ item }) => item),
-    stood: new Map(),
+    trueNearest: findTrueNeighbours(truth, query, k),
+    items: findTrueNearestItems(truth, query, k).map(({ item }) => item),
+    truthsAtRequest: new Map(),
     outcome: "pending",
     sentTo: [],
     attemptId: requestId,
@@ -82,7 +91,7 @@ export function trackUserSearch(
 
 function addPart(search: UserSearchState, part: Part): void {
   const isKnown = search.parts.some(({ replicaId }) => replicaId === part.replicaId);
-  if (!isKnown && search.parts.length < search.wanted) search.parts.push(part);
+  if (!isKnown && search.parts.length < search.quorumSize) search.parts.push(part);
 }
 
 /** True if a query between replicas belongs to this search. Such messages carry no client request id. */
@@ -96,10 +105,10 @@ function findVersion(items: readonly (Item | undefined)[], { id, version }: Neig
 }
 
 function findOnDisk(disk: Disk, neighbour: Neighbour): Item | undefined {
-  const { peerDisk, snapshot } = disk;
+  const { leaderlessDisk, snapshot } = disk;
   const entry = entryAt(disk, neighbour.version.logIndex);
-  const writtenItems = peerDisk
-    ? visibleItems(peerDisk.versions.get(neighbour.id) ?? [], peerDisk.rule)
+  const writtenItems = leaderlessDisk
+    ? visibleItems(leaderlessDisk.versions.get(neighbour.id) ?? [], leaderlessDisk.rule)
     : [entry && itemOf(entry)];
   return findVersion(writtenItems, neighbour) ?? findVersion(snapshot.items, neighbour);
 }
@@ -163,16 +172,16 @@ function recordAnswer(
   search.outcome = neighbours.length === 0 ? "empty" : "answered";
   search.answeredBy = answer.answeredBy;
   search.appliedTo = answer.appliedTo;
-  search.latency = between(search.askedAt, at);
-  const { best, k, stood } = search;
-  const truthOf = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(truth, id));
-  const judgement = checkSearch(answerer, cluster.config.cluster, { best, k, standing: truthOf }, neighbours, answer);
+  search.latency = timeBetween(search.askedAt, at);
+  const { trueNearest, k, truthsAtRequest } = search;
+  const truthOf = (id: string) => (truthsAtRequest.has(id) ? truthsAtRequest.get(id) : latestAcknowledged(truth, id));
+  const judgement = checkSearch(answerer, cluster.config.cluster, { trueNearest, k, truthOf }, neighbours, answer);
   const toHit = (neighbour: Neighbour, fault: UserSearchHit["fault"]) => ({
     id: neighbour.id,
     name: nameIn(truth, cluster, neighbour.id),
     score: neighbour.score,
     item: findVersion(search.items, neighbour),
-    now: fault === "outdated" ? truth.truth.get(neighbour.id)?.item?.payload : undefined,
+    latestPayload: fault === "outdated" ? truth.latestById.get(neighbour.id)?.item?.payload : undefined,
     fault,
     ...(isFault(fault) && isLost(truth, search, neighbour.id) ? { isLost: true as const } : {}),
     ...(judgement.unsearchable.includes(neighbour) ? { isUnsearchable: true as const } : {}),
@@ -191,15 +200,15 @@ function isFault(fault: UserSearchHit["fault"]): boolean {
 }
 
 /** True if the newest acknowledged write of the item `id` is lost, and was acknowledged before the search was asked. */
-function isLost({ truth }: GroundTruth, { askedAt }: UserSearchState, id: string): boolean {
-  const write = truth.get(id)?.write;
-  return write?.lost === true && write.acknowledgedAt <= askedAt;
+function isLost({ latestById }: GroundTruth, { askedAt }: UserSearchState, id: string): boolean {
+  const write = latestById.get(id)?.write;
+  return write?.isLost === true && write.acknowledgedAt <= askedAt;
 }
 
 /** Keeps an item's newest acknowledged version for open searches. Call this before a newer one is acknowledged. */
 export function preserveTruthForUserSearches({ searches, truth }: UserSearchTracking, id: string): void {
-  for (const { outcome, stood } of searches) {
-    if (outcome === "pending" && !stood.has(id)) stood.set(id, truthNow(truth, id));
+  for (const { outcome, truthsAtRequest } of searches) {
+    if (outcome === "pending" && !truthsAtRequest.has(id)) truthsAtRequest.set(id, latestAcknowledged(truth, id));
   }
 }
 
@@ -214,7 +223,9 @@ export function trackSearchAtClient(
     if (search.clientId !== id || search.outcome !== "pending") continue;
     if (input.kind === "message") recordAnswer(tracking, cluster, search, input.message, at);
     const isRetry =
-      input.kind === "ask" && input.ask.kind === "read" && input.ask.firstAttempt?.requestId === search.requestId;
+      input.kind === "ask" &&
+      input.request.kind === "read" &&
+      input.request.firstAttempt?.requestId === search.requestId;
     for (const effect of effects) followClientEffect(search, effect, isRetry);
   }
 }
@@ -236,8 +247,8 @@ function followClientEffect(search: UserSearchState, effect: ClientEffect, isRet
 }
 
 /** Name of an item, from its newest acknowledged version or else from the initial data. */
-function nameIn({ truth }: GroundTruth, { workload }: ClusterView, id: string): string {
-  const latestItem = truth.get(id)?.item;
+function nameIn({ latestById }: GroundTruth, { workload }: ClusterView, id: string): string {
+  const latestItem = latestById.get(id)?.item;
   const payload = latestItem?.payload ?? workload.catalogue.find((item) => item.id === id)?.drafts[0]?.payload;
   return payload?.name ?? id;
 }
@@ -253,7 +264,17 @@ function faultOf(judgement: JudgedAnswer, truth: GroundTruth, neighbour: Neighbo
 export function listUserSearches(searches: readonly UserSearchState[]): readonly UserSearch[] {
   return searches
     .toReversed()
-    .map(({ query: _query, best: _best, items: _items, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
-      return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
-    });
+    .map(
+      ({
+        query: _query,
+        trueNearest: _best,
+        items: _items,
+        truthsAtRequest: _stood,
+        readId: _readId,
+        attemptId: _id,
+        ...search
+      }) => {
+        return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
+      },
+    );
 }

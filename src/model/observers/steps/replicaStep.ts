@@ -14,7 +14,7 @@ import { storedIndex } from "../../replica/diskSync.ts";
 import { logEnd, termAt } from "../../replica/log.ts";
 import type { ReplicaState } from "../../replica/state.ts";
 
-export interface ReplicaNote {
+export interface PreStepState {
   readonly state: CheckedState;
   readonly matchIndexes: ReadonlyMap<Address, LogIndex>;
   readonly inboxDepth: number;
@@ -26,7 +26,7 @@ function pickState({ role, currentTerm, commitIndex, lastApplied }: CheckedState
   return { role, currentTerm, commitIndex, lastApplied };
 }
 
-export function noteReplica(replica: AnyReplica): ReplicaNote {
+export function capturePreStepState(replica: AnyReplica): PreStepState {
   return {
     state: pickState(replica),
     matchIndexes: new Map(hasLog(replica) ? replica.peers.map(({ id, matchIndex }) => [id, matchIndex]) : []),
@@ -37,7 +37,7 @@ export function noteReplica(replica: AnyReplica): ReplicaNote {
 }
 
 /** A process that has just started has no followers and no queue. */
-export function noteStart(status: CheckedState): ReplicaNote {
+export function captureStartState(status: CheckedState): PreStepState {
   return { state: pickState(status), matchIndexes: new Map(), inboxDepth: 0, nextInput: undefined, deferred: [] };
 }
 
@@ -45,7 +45,7 @@ export function toStepMessage(peer: Address, message: Message): StepMessage {
   return { peer, shape: shapeOf(message), content: summarizeMessage(message) };
 }
 
-function countEntry(leader: ReplicaState, before: ReplicaNote): CountedEntry | undefined {
+function countEntry(leader: ReplicaState, before: PreStepState): CountedEntry | undefined {
   const { id, peers, commitIndex, log } = leader;
   const confirmer = peers.find(
     (follower) => follower.matchIndex > (before.matchIndexes.get(follower.id) ?? follower.matchIndex),
@@ -57,7 +57,7 @@ function countEntry(leader: ReplicaState, before: ReplicaNote): CountedEntry | u
   return { index, term: termAt(log, index), holders: holders.sort((a, b) => a - b) };
 }
 
-function examineLog(replica: ReplicaState, before: ReplicaNote, record: StepRecord, received?: StepMessage): LogStep {
+function examineLog(replica: ReplicaState, before: PreStepState, record: StepRecord, received?: StepMessage): LogStep {
   const { voters, outgoing } = effectiveMembers(replica);
   const content = received?.content;
   return {
@@ -71,7 +71,7 @@ function examineLog(replica: ReplicaState, before: ReplicaNote, record: StepReco
       .flatMap((effect) => (effect.kind === "persist" && effect.change.kind === "append" ? effect.change.entries : []))
       .map(({ term, index }) => ({ term, logIndex: index })),
     termAtPrevious: content?.kind === "appendEntries" ? termAt(replica.log, content.prevLogIndex) : undefined,
-    counted: replica.role === "leader" ? countEntry(replica, before) : undefined,
+    countedEntry: replica.role === "leader" ? countEntry(replica, before) : undefined,
     isSyncing: storedIndex(replica) < logEnd(replica.log).logIndex,
     refusesWrites: replica.conditions.refusesWrites,
     hasResetTimer: replica.electionTimerSetAt === record.at && replica.electionDeadline < NEVER,
@@ -81,7 +81,7 @@ function examineLog(replica: ReplicaState, before: ReplicaNote, record: StepReco
 /** Call this right after the replica has processed the event. */
 export function examineReplica(
   replica: AnyReplica,
-  before: ReplicaNote,
+  before: PreStepState,
   record: StepRecord,
   flight: InFlightMessage | undefined,
 ): Partial<ClusterStep> {
@@ -95,11 +95,11 @@ export function examineReplica(
     .flatMap((work) => (before.deferred.some((previous) => previous.effects === work.effects) ? [] : work.effects))
     .flatMap((effect) => (effect.kind === "send" ? toStepMessage(effect.to, effect.message) : []));
   if (hasLog(replica))
-    return { timer, received, held: deferredMessages, log: examineLog(replica, before, record, received) };
+    return { timer, received, deferred: deferredMessages, log: examineLog(replica, before, record, received) };
   const stored = effects.flatMap((effect) =>
     effect.kind === "persist" && effect.change.kind === "versions" && effect.change.held.length > 0
       ? effect.change.id
       : [],
   );
-  return { timer, received, held: deferredMessages, storedItems: new Set(stored).size };
+  return { timer, received, deferred: deferredMessages, storedItems: new Set(stored).size };
 }

@@ -12,7 +12,7 @@ import { type ClusterEvent, isKeyEvent } from "../../protocol/events/events.ts";
 import type { MessageShape } from "../../protocol/network/messages.ts";
 import type { ClusterScope, ClusterStep, StepMessage } from "../../protocol/steps/steps.ts";
 import { addObserver } from "../combineObservers.ts";
-import { examineReplica, noteReplica, noteStart, toStepMessage } from "./replicaStep.ts";
+import { capturePreStepState, captureStartState, examineReplica, toStepMessage } from "./replicaStep.ts";
 
 type OpenStep = ClusterStep & { readonly sent: StepMessage[]; readonly facts: ClusterEvent[] };
 
@@ -30,17 +30,17 @@ function isTurningPoint(event: ClusterEvent): boolean {
 
 function changesData({ log, storedItems = 0 }: ClusterStep): boolean {
   if (log === undefined) return storedItems > 0;
-  const { before, after, appended, counted } = log;
+  const { before, after, appended, countedEntry } = log;
   return (
     appended.length > 0 ||
-    counted !== undefined ||
+    countedEntry !== undefined ||
     before.currentTerm !== after.currentTerm ||
     before.lastApplied !== after.lastApplied
   );
 }
 
 function changesPicture(step: ClusterStep, isOverview: boolean, hasWaited: boolean): boolean {
-  const { actor, received, sent, held = [], facts, queued } = step;
+  const { actor, received, sent, deferred = [], facts, queued } = step;
   if (facts.some(isTurningPoint)) return true;
   if (actor === undefined) return false;
   const isDrawn = ({ peer }: StepMessage): boolean => !isOverview || (isReplica(actor) && isReplica(peer));
@@ -49,7 +49,7 @@ function changesPicture(step: ClusterStep, isOverview: boolean, hasWaited: boole
   if (received === undefined || !isDrawn(received) || (isOverview && hasWaited)) return false;
   return (
     queued !== undefined ||
-    held.length + facts.length > 0 ||
+    deferred.length + facts.length > 0 ||
     changesData(step) ||
     NOTABLE_SHAPES.includes(received.shape)
   );
@@ -61,7 +61,7 @@ function findObstacle(
 ): StepMessage["obstacle"] {
   if (isReplica(to) ? members[slotOf(to)]?.alive === false : to === CONTROLLER && controller?.status === "down")
     return "down";
-  return network.links.get(linkKey(from, to))?.cut ? "cut" : undefined;
+  return network.links.get(linkKey(from, to))?.isDisconnected ? "cut" : undefined;
 }
 
 export class StepTracer {
@@ -87,16 +87,16 @@ export class StepTracer {
   }
 
   #isStep(step: ClusterStep): boolean {
-    const { commanded, shard, flight } = this.#scope;
-    if (flight !== undefined && flight === this.#causingMessage?.id) return true;
-    if (commanded === undefined)
+    const { commandTarget, shard, messageId } = this.#scope;
+    if (messageId !== undefined && messageId === this.#causingMessage?.id) return true;
+    if (commandTarget === undefined)
       return changesPicture(step, shard === undefined, this.#causingMessage?.arrivedAt !== undefined);
     const hasEffect = step.queued !== undefined || step.facts.length > 0 || step.log?.hasResetTimer === true;
-    return step.actor === commanded && step.received === undefined && step.timer === undefined && hasEffect;
+    return step.actor === commandTarget && step.received === undefined && step.timer === undefined && hasEffect;
   }
 
   #observe({ state, replicas }: LocalCluster, shard: number): void {
-    const preStepStates = new WeakMap([...replicas.values()].map((replica) => [replica, noteReplica(replica)]));
+    const preStepStates = new WeakMap([...replicas.values()].map((replica) => [replica, capturePreStepState(replica)]));
     const begin = (actor: Address | undefined, flight?: InFlightMessage, details?: Partial<ClusterStep>): OpenStep => {
       this.read();
       const position = { shard, at: state.now, event: state.counters.eventsProcessed, isFault: actor === undefined };
@@ -119,15 +119,15 @@ export class StepTracer {
         begin(
           id,
           flight,
-          examineReplica(replica, preStepStates.get(replica) ?? noteStart(member.status), record, flight),
+          examineReplica(replica, preStepStates.get(replica) ?? captureStartState(member.status), record, flight),
         );
-        preStepStates.set(replica, noteReplica(replica));
+        preStepStates.set(replica, capturePreStepState(replica));
       },
       client: (id, { input }, flight) => begin(id, flight, { isNewRequest: input.kind === "ask" }),
       controllerReceived: (flight) =>
         begin(CONTROLLER, flight, { queued: state.controller?.status === "paused" ? "paused" : undefined }),
-      sent: noteMessage,
-      lost: noteMessage,
+      onSend: noteMessage,
+      onMessageLost: noteMessage,
       fact: (event) => (findOpen() ?? begin(undefined)).facts.push(event),
     });
   }

@@ -16,8 +16,8 @@ export interface AcknowledgedWrite {
   /** The replication mode in which the acknowledgement was sent. */
   readonly mode: ReplicationMode;
   /** How many replicas had to store a write at that time. */
-  readonly needed: number;
+  readonly requiredAcks: number;
   /** The write's `WriteState` (see `writeDurability.ts`) on each disk, by slot. Grows when replicas are added. */
-  copies: Uint8Array;
-  lost: boolean;
+  stateByDisk: Uint8Array;
+  isLost: boolean;
 }

@@ -12,18 +12,18 @@ const MAX_LOGGED_WRITES_PER_ITEM = 16;
  * True if a log that ends with `end` has a newer write of the item `id` than `version`; with `isByDelete`, a delete.
  */
 function isSuperseded(
-  { logged, lineage }: GroundTruth,
+  { loggedWrites, lineage }: GroundTruth,
   id: string,
   version: Version,
   end: Version,
   isByDelete: boolean,
 ): boolean {
-  const writes = logged.get(id) ?? [];
+  const writes = loggedWrites.get(id) ?? [];
   const oldest = writes[0];
   if (oldest === undefined || compareVersions(end, version) <= 0) return false;
   if (writes.length >= MAX_LOGGED_WRITES_PER_ITEM && compareVersions(version, oldest) < 0) return true;
   return writes.some(
-    (write) => (write.deletes || !isByDelete) && compareVersions(write, version) > 0 && lineage.contains(end, write),
+    (write) => (write.isDelete || !isByDelete) && compareVersions(write, version) > 0 && lineage.contains(end, write),
   );
 }
 
@@ -34,14 +34,17 @@ export function isReplacedBy(state: GroundTruth, id: string, version: Version, a
 
 /** True if `snapshot` may rightly lack `version` of `id`, since a later write is acknowledged or deleted the item. */
 export function deletedSince(state: GroundTruth, snapshot: Snapshot, id: string, version: Version): boolean {
-  const newest = state.truth.get(id);
+  const newest = state.latestById.get(id);
   if (newest !== undefined && compareVersions(newest.version, version) > 0) return true;
   const end = { term: snapshot.lastIncludedTerm, logIndex: snapshot.lastIncludedIndex };
   return isSuperseded(state, id, version, end, true);
 }
 
-export function loggedAs({ logged }: GroundTruth, { operation, version }: AcknowledgedWrite): LoggedWrite | undefined {
-  return logged.get(operation.id)?.find((write) => compareVersions(write, version) === 0);
+export function findLoggedWrite(
+  { loggedWrites }: GroundTruth,
+  { operation, version }: AcknowledgedWrite,
+): LoggedWrite | undefined {
+  return loggedWrites.get(operation.id)?.find((write) => compareVersions(write, version) === 0);
 }
 
 /** There are up to 50 slots, and a shift has only 32 bits. */
@@ -54,12 +57,12 @@ export function hasSlot(bits: number, slot: number): boolean {
 }
 
 /** Adds the entries that the replica at `slot` has logged to the known writes of their items. */
-export function recordLogged({ logged }: GroundTruth, entries: readonly Entry[], slot: number): void {
+export function recordLogged({ loggedWrites }: GroundTruth, entries: readonly Entry[], slot: number): void {
   for (const { operation, term, index: logIndex } of entries) {
     if (!isWrite(operation)) continue;
-    const writes = logged.get(operation.id);
-    const write = { term, logIndex, deletes: operation.kind === "delete", by: bitOf(slot) };
-    if (writes === undefined) logged.set(operation.id, [write]);
+    const writes = loggedWrites.get(operation.id);
+    const write = { term, logIndex, isDelete: operation.kind === "delete", holderMask: bitOf(slot) };
+    if (writes === undefined) loggedWrites.set(operation.id, [write]);
     else insert(writes, write, slot);
   }
 }
@@ -71,8 +74,9 @@ function insert(writes: LoggedWrite[], write: LoggedWrite, slot: number): void {
     const comparison = previous === undefined ? -1 : compareVersions(previous, write);
     if (previous !== undefined && comparison === 0) {
       // Copies of the run share the old object.
-      const { term, logIndex, deletes, by } = previous;
-      if (!hasSlot(by, slot)) writes[insertIndex - 1] = { term, logIndex, deletes, by: by + write.by };
+      const { term, logIndex, isDelete, holderMask } = previous;
+      if (!hasSlot(holderMask, slot))
+        writes[insertIndex - 1] = { term, logIndex, isDelete, holderMask: holderMask + write.holderMask };
       return;
     }
     if (comparison < 0) break;

@@ -8,7 +8,7 @@ import type { Verdicts } from "../guarantees/activeGuarantees.ts";
 import { withoutDepartedReplicas } from "../guarantees/membershipTracking.ts";
 import { hasCheckers, isAllowedResurrection, reportLostWrite, reportResurrection } from "../guarantees/violations.ts";
 import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
-import { markLostPredecessors, winnerOver } from "../leaderless/leaderlessTruth.ts";
+import { findReplacingVersion, markLostPredecessors } from "../leaderless/leaderlessTruth.ts";
 import { type Outbox, reportToAll } from "../viewOutbox.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
@@ -21,7 +21,7 @@ import { addTallies, tallyWrites, type WriteTally } from "./writeTally.ts";
 interface LossCounter {
   readonly truth: GroundTruth;
   readonly verdicts: Verdicts | undefined;
-  readonly peers: DivergenceState | undefined;
+  readonly divergence: DivergenceState | undefined;
   readonly discarded: DiscardedWrites;
   readonly receipts: ReceiptRecord[];
   readonly outbox: Outbox;
@@ -67,11 +67,11 @@ export function recordLostWrites(
       continue;
     }
     const { requestId, version, operation } = write;
-    const { peers } = monitor.truth;
-    const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(cluster), operation.id);
+    const { leaderless } = monitor.truth;
+    const predecessors = leaderless && markLostPredecessors(leaderless, withoutDepartedReplicas(cluster), operation.id);
     countLosses(monitor, tallyWrites([write], predecessors));
     recordLoss(monitor.receipts, requestId);
-    const to = monitor.peers && winnerOver(withoutDepartedReplicas(cluster), operation.id, version);
+    const to = monitor.divergence && findReplacingVersion(withoutDepartedReplicas(cluster), operation.id, version);
     const loss = { kind: "writeLost", id: operation.id, version, requestId } as const;
     reportToAll(monitor.outbox, cluster, at, to === undefined ? loss : { ...loss, to });
     if (hasCheckers(monitor)) reportLostWrite(monitor, cluster, at, write, to);
@@ -83,7 +83,7 @@ export function recordLostWrites(
  * back. The old leader may never return, so the verdict cannot wait until the write is lost for good.
  */
 export function reportFirstDoomedWrite(monitor: LossCounter, cluster: ClusterView, at: Micros): void {
-  if (!hasCheckers(monitor) || monitor.verdicts.standings.get("AcknowledgedWritesKept")?.count !== 0) return;
+  if (!hasCheckers(monitor) || monitor.verdicts.statuses.get("AcknowledgedWritesKept")?.count !== 0) return;
   const oldest = [...computeLosses(cluster, monitor).doomed].at(-1);
   if (oldest !== undefined) reportLostWrite(monitor, cluster, at, oldest);
 }

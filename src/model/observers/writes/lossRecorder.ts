@@ -3,7 +3,7 @@
 import { keepIfEqual } from "../../../base/equality.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
-import { earlier, later, type Micros, micros } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, minTime } from "../../../base/units.ts";
 import { memberOf } from "../../cluster/applyEffects.ts";
 import { filterReachable, listRunningReplicas } from "../../cluster/quorumHealth.ts";
 import type { ClusterState } from "../../cluster/state.ts";
@@ -31,7 +31,7 @@ interface RecordedWrite {
   readonly leader: ReplicaId | undefined;
   /** At `sentAt`: the replicas that ran, and which of them the write's leader reached. */
   readonly running: readonly ReplicaId[];
-  readonly reached: readonly ReplicaId[];
+  readonly reachable: readonly ReplicaId[];
   /** Why the write is lost if it is: the first reason that the run has shown. */
   risk: LossKind | undefined;
   /** True once the write's term has begun again on an empty disk, so that another write can have the same version. */
@@ -56,7 +56,7 @@ interface Erasure {
 export class LossRecorder {
   readonly observer: Observer = {
     fact: (event) => this.#observeEvent(event),
-    sent: (flight) => this.#noteMessage(flight),
+    onSend: (flight) => this.#noteMessage(flight),
   };
   readonly #state: ClusterState;
   readonly #writes = new Map<string, RecordedWrite>();
@@ -161,7 +161,7 @@ export class LossRecorder {
       sentAt: this.#state.now,
       leader,
       running,
-      reached: reachableIds,
+      reachable: reachableIds,
       risk,
       isGone: false,
     });
@@ -181,14 +181,14 @@ export class LossRecorder {
   }
 
   #explainGap(
-    { sentAt, version, leader, running, reached }: RecordedWrite,
+    { sentAt, version, leader, running, reachable }: RecordedWrite,
     successor: ReplicaId,
   ): LossKind | undefined {
     const erasure = this.#findErasure(sentAt, successor);
     // A leader that succeeds itself had the write, so replication is not to blame.
     if (erasure !== undefined || successor === leader) return erasure;
     if (!running.includes(successor)) return "successorWasDown";
-    if (!reached.includes(successor)) return "isolatedLeader";
+    if (!reachable.includes(successor)) return "isolatedLeader";
     return this.#handedOver.has(version.term) ? "forcedHandover" : "notYetCopied";
   }
 
@@ -216,8 +216,8 @@ export function mergeLosses(groups: readonly LossGroup[]): readonly LossGroup[] 
     .map((group) => ({
       kind: group[0].kind,
       writes: countWrites(group),
-      from: group.map(({ from }) => from).reduce(earlier),
-      to: group.map(({ to }) => to).reduce(later),
+      from: group.map(({ from }) => from).reduce(minTime),
+      to: group.map(({ to }) => to).reduce(maxTime),
     }))
     .sort((a, b) => b.writes - a.writes);
 }

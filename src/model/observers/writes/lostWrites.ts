@@ -70,11 +70,15 @@ export function dropLostSettledWrites(
   const isKept: VersionTest = (version) => current.some((member) => hasEntry(truth, member, version));
   if (!truth.areSettledAtRisk || tallySettledUnless(truth, isKept).count === 0) return { newest: [], older: NO_WRITES };
   const newest: AcknowledgedWrite[] = [];
-  for (const { write } of truth.truth.values()) {
-    if (write?.lost !== false || isKept(write.version) || !removeSettledWrite(truth.settled[write.mode], write.version))
+  for (const { write } of truth.latestById.values()) {
+    if (
+      write?.isLost !== false ||
+      isKept(write.version) ||
+      !removeSettledWrite(truth.settled[write.mode], write.version)
+    )
       continue;
     removeSettledWrite(truth.settled.late, write.version);
-    write.lost = true;
+    write.isLost = true;
     newest.push(write);
   }
   const olderTally = tallyGroups((group) => dropSettledUnless(truth.settled[group], isKept));
@@ -107,7 +111,7 @@ function listPendingLosses(
 ): readonly AcknowledgedWrite[] {
   const pending = byReplica.filter(
     (writes, slot) =>
-      (members[slot]?.alive && members[slot].status.role === "leader") || !writes.some(({ lost }) => lost),
+      (members[slot]?.alive && members[slot].status.role === "leader") || !writes.some(({ isLost }) => isLost),
   );
   return [...new Set(pending.flat())];
 }
@@ -121,7 +125,7 @@ export function createLossLookup(cluster: ClusterView, truth: GroundTruth): Loss
   return (write) => {
     if (write === undefined) return undefined;
     if (pending.has(write)) return "atRisk";
-    return write.lost || doomedWrites.has(write) ? "lost" : undefined;
+    return write.isLost || doomedWrites.has(write) ? "lost" : undefined;
   };
 }
 
@@ -131,7 +135,7 @@ export function computeLosses(
   tracking: LossTracking,
   byReplica = doomedByReplica(cluster, tracking),
 ): Losses {
-  const doomedWrites = new Set(byReplica.flat().filter(({ lost }) => !lost));
+  const doomedWrites = new Set(byReplica.flat().filter(({ isLost }) => !isLost));
   const tally = tallyWrites([...doomedWrites], tallyDoomedSettled(cluster, tracking.truth));
   return {
     doomed: doomedWrites,
@@ -175,9 +179,9 @@ export function missingWrites(cluster: ClusterView, tracking: LossTracking, ackn
   const { count, doomed } = computeLosses(cluster, tracking);
   const live = cluster.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
   if (live.length === 0) return acknowledged - count;
-  if (truth.peers !== undefined) {
-    const { peers } = truth;
-    return itemsWritten(peers).flatMap((id) => writesAbsentFrom(peers, live, id)).length;
+  if (truth.leaderless !== undefined) {
+    const { leaderless } = truth;
+    return itemsWritten(leaderless).flatMap((id) => writesAbsentFrom(leaderless, live, id)).length;
   }
   const slots = live.map(({ id }) => slotOf(id));
   const canSurvive = createSurvivalTest(cluster, truth);
@@ -190,7 +194,7 @@ export function missingWrites(cluster: ClusterView, tracking: LossTracking, ackn
     settledCount +
     unsettledWrites(truth).filter(
       (write) =>
-        !write.lost &&
+        !write.isLost &&
         !doomed.has(write) &&
         !isOnlyInFlight(truth, write.version) &&
         !slots.some((slot) => isHeldBy(write, slot)),

@@ -1,5 +1,5 @@
 /** Assigns each write to a replication mode, by the rules of {@link ModeCounts}. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ReplicationMode } from "../../protocol/config/config.ts";
@@ -39,14 +39,14 @@ function beginPeriod({ periods, outcomes }: ModeAccount, from: Micros, mode: Rep
 }
 
 function findModeAt({ periods }: ModeAccount, at: Micros): ReplicationMode {
-  return present(
+  return assertDefined(
     periods.findLast(({ from }) => from <= at),
     "the mode at some time",
   ).mode;
 }
 
 function getOutcomes({ outcomes }: ModeAccount, mode: ReplicationMode): ModeOutcomes {
-  return present(outcomes.get(mode), "a mode that the run has used");
+  return assertDefined(outcomes.get(mode), "a mode that the run has used");
 }
 
 /** Call this when the settings may have changed. */

@@ -73,7 +73,7 @@ export function listOrphanedEntries(
   sender?: ReplicaId,
 ): readonly OrphanedEntry[] {
   const knownFlights = new Set(tracking.orphaned.map(({ flightId }) => flightId));
-  const inFlight = queue.inOrder().flatMap((queued) => {
+  const inFlight = queue.sorted().flatMap((queued) => {
     if (queued.kind !== "message") return [];
     const { id, from, to } = queued;
     if (!isReplica(to) || members[slotOf(to)]?.alive !== true) return [];

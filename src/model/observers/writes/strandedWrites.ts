@@ -56,7 +56,7 @@ export function listStrandedWrites(
   const members = listMembers(cluster, truth);
   const running = listRunningReplicas(cluster);
   return unsettledWrites(truth).filter((write) => {
-    if (write.lost || doomed.has(write)) return false;
+    if (write.isLost || doomed.has(write)) return false;
     const candidatesWithoutWrite = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
     const canPreserveWrite = (member: Member): boolean =>
       viableLeaders.includes(member) ||

@@ -14,13 +14,13 @@ export type VersionPresence = "held" | "ahead" | "lacking";
 /** An answer to a search, and the true answer with which it is compared. */
 export interface AnswerWithTruth {
   /** The nearest acknowledged items, best first; `k` were asked for. */
-  readonly best: readonly Neighbour[];
+  readonly trueNearest: readonly Neighbour[];
   readonly k: number;
   readonly neighbours: readonly Neighbour[];
   /** True if an item of the answer is newer than its newest acknowledged version. */
   isUnconfirmed(neighbour: Neighbour): boolean;
   /** State of an acknowledged item on the replica that answered. */
-  held(neighbour: Neighbour): VersionPresence;
+  presenceOf(neighbour: Neighbour): VersionPresence;
 }
 
 /** True if an answer with room for `k` items has a place for `item`: it has fewer items, or a worse last one. */
@@ -31,19 +31,19 @@ export function hasPlaceFor(neighbours: readonly Neighbour[], k: number, item: N
 
 /** Acknowledged items that an answer lacks only because newer writes replaced or deleted them, or took their places. */
 export function displacedByNewerWrites({
-  best,
+  trueNearest,
   k,
   neighbours,
   isUnconfirmed,
-  held,
+  presenceOf,
 }: AnswerWithTruth): readonly Neighbour[] {
   const answeredIds = new Set(neighbours.map(({ id }) => id));
   const unconfirmedResults = neighbours.filter(isUnconfirmed);
   const displacedItems: Neighbour[] = [];
   /** Number of nearer acknowledged items that no newer write has changed on the replica. They fill places. */
   let nearerCount = 0;
-  for (const item of best) {
-    const presence = held(item);
+  for (const item of trueNearest) {
+    const presence = presenceOf(item);
     const isAbsent = !answeredIds.has(item.id);
     if (presence === "ahead") {
       if (isAbsent) displacedItems.push(item);

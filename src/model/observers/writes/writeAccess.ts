@@ -27,7 +27,7 @@ import type { Observer } from "../combineObservers.ts";
 interface Leadership {
   readonly incarnation: number;
   /** True while the leader acknowledges writes alone, because a follower is unresponsive. */
-  readonly degraded: boolean;
+  readonly isDegraded: boolean;
   /** True while the leader hands over, and takes no writes. */
   readonly handsOver: boolean;
   readonly takesOver?: boolean;
@@ -41,13 +41,13 @@ function leadershipAfter(
   fact: ReplicaEvent,
   { incarnation }: Member,
 ): Leadership | undefined {
-  if (fact.kind === "becameLeader") return { incarnation, degraded: false, handsOver: false };
+  if (fact.kind === "becameLeader") return { incarnation, isDegraded: false, handsOver: false };
   if (leadership === undefined) return undefined;
   switch (fact.kind) {
     case "steppedDown":
       return undefined;
     case "degraded":
-      return { ...leadership, degraded: fact.on };
+      return { ...leadership, isDegraded: fact.on };
     case "waitsFor":
       return { ...leadership, awaited: fact.replicas };
     case "transferStarted":
@@ -86,11 +86,11 @@ export class WriteAccess {
     for (const replica of replicas.values()) {
       if (!hasLog(replica) || replica.role !== "leader") continue;
       const { incarnation } = memberOf(state, replica.id);
-      const { degraded, handover, takeover } = replica;
+      const { isDegraded, handover, takeover } = replica;
       this.#commitIndexes[replica.id] = replica.commitIndex;
       this.#leaderships.set(replica.id, {
         incarnation,
-        degraded,
+        isDegraded,
         handsOver: handover !== undefined,
         takesOver: takeover !== undefined,
         awaited: replica.controller?.awaited,
@@ -99,9 +99,9 @@ export class WriteAccess {
   }
 
   readonly observer: Observer = {
-    replica: (id, { shown }) => {
+    replica: (id, { observed }) => {
       this.flush();
-      this.#commitIndexes[id] = shown.commitIndex;
+      this.#commitIndexes[id] = observed.commitIndex;
     },
     client: () => this.flush(),
     controllerReceived: () => this.flush(),
@@ -145,7 +145,7 @@ export class WriteAccess {
 
   areConnected(a: Address, b: Address): boolean {
     const { links } = this.#state.network;
-    return links.get(linkKey(a, b))?.cut !== true && links.get(linkKey(b, a))?.cut !== true;
+    return links.get(linkKey(a, b))?.isDisconnected !== true && links.get(linkKey(b, a))?.isDisconnected !== true;
   }
 
   /** Replicas that run and hear `member`, which is among them. */
@@ -156,7 +156,7 @@ export class WriteAccess {
   }
 
   /** The replicas that would store the writes of `member`, which is among them. */
-  listStoring(member: Member): readonly ReplicaId[] {
+  listStoringReplicas(member: Member): readonly ReplicaId[] {
     return idsOf(this.#reachableFrom(member).filter((peer) => peer === member || canStoreWrites(peer)));
   }
 
@@ -164,7 +164,8 @@ export class WriteAccess {
   hasWriteQuorum(leader: Member): boolean {
     const leadership = this.leadershipOf(leader);
     return (
-      leadership !== undefined && this.#rulesOf(leader, leadership).canAcknowledge(leader.id, this.listStoring(leader))
+      leadership !== undefined &&
+      this.#rulesOf(leader, leadership).canAcknowledge(leader.id, this.listStoringReplicas(leader))
     );
   }
 
@@ -173,7 +174,7 @@ export class WriteAccess {
     return !handsOver && !takesOver && this.hasWriteQuorum(leader);
   }
 
-  #rulesOf(leader: Member, { degraded: isDegraded, awaited }: Leadership): QuorumRules {
+  #rulesOf(leader: Member, { isDegraded, awaited }: Leadership): QuorumRules {
     const { cluster } = this.#state.config;
     if (awaited !== undefined) return quorumRulesOf(cluster, this.#state.controller?.assignment.members, { awaited });
     if (this.#state.group === undefined) {

@@ -3,7 +3,7 @@
  * term at its index, or no disk or message has it any more. Every item is checked only when a whole disk is replaced.
  */
 
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { type LogIndex, replicaId, slotOf } from "../../../base/ids.ts";
 import { LogAncestry } from "../../checkers/logAncestry.ts";
 import { electsLeader } from "../../protocol/config/clusterTraits.ts";
@@ -18,10 +18,10 @@ import {
 } from "../../protocol/membership/membership.ts";
 import type { Disk, DiskChange, Entry, Snapshot } from "../../protocol/replication/log.ts";
 import { type Log, termAt } from "../../replica/log.ts";
-import { type GroundTruth, type ItemTruth, putTruth } from "../groundTruth.ts";
+import { type GroundTruth, type ItemTruth, recordLatest } from "../groundTruth.ts";
 import type { LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
-import { deletedSince, hasSlot, loggedAs, recordLogged } from "./loggedWrites.ts";
+import { deletedSince, findLoggedWrite, hasSlot, recordLogged } from "./loggedWrites.ts";
 import type { OrphanedEntry } from "./orphanedEntries.ts";
 import { addSettledWrite, removeSettledWrite } from "./settledWrites.ts";
 import { mapWriteGroups } from "./writeTally.ts";
@@ -35,23 +35,27 @@ const WriteState = { absent: 0, held: 1, overwritten: 2, replaced: 3 } as const;
 const EVER_HELD_FLAG = 4;
 
 /** The {@link WriteState} of a write on the disk at `slot`. */
-function writeStateOn({ copies }: Pick<AcknowledgedWrite, "copies">, slot: number): number {
-  return (copies[slot] ?? WriteState.absent) & ~EVER_HELD_FLAG;
+function writeStateOn({ stateByDisk }: Pick<AcknowledgedWrite, "stateByDisk">, slot: number): number {
+  return (stateByDisk[slot] ?? WriteState.absent) & ~EVER_HELD_FLAG;
 }
 
 /** Maximum number of log indexes with writes that only some disks hold; beyond it the oldest are no longer checked. */
 const MAX_UNSETTLED_INDEXES = 20_000;
 
 /** The ground truth before a run's first write: the items in `snapshot`. */
-export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, peers?: LeaderlessTruth): GroundTruth {
+export function createGroundTruth(
+  cluster: ClusterConfig,
+  snapshot: Snapshot,
+  leaderless?: LeaderlessTruth,
+): GroundTruth {
   const { replicaCount } = cluster;
   const members = initialMembers(replicaCount);
-  const truth = new Map<string, ItemTruth>();
-  for (const item of snapshot.items) truth.set(item.id, { version: item.version, item, write: undefined });
+  const latestById = new Map<string, ItemTruth>();
+  for (const item of snapshot.items) latestById.set(item.id, { version: item.version, item, write: undefined });
   return {
     members,
     slots: members.voters.map(slotOf),
-    peers,
+    leaderless,
     electsLeader: electsLeader(cluster),
     isMixed: false,
     unsettled: new Map(),
@@ -59,8 +63,8 @@ export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, pe
     inboxes: new Map(),
     settled: mapWriteGroups(() => new Map()),
     areSettledAtRisk: false,
-    truth,
-    logged: new Map(),
+    latestById,
+    loggedWrites: new Map(),
     lineage: new LogAncestry(),
   };
 }
@@ -135,9 +139,9 @@ function isOverwritten({ members, slots, electsLeader }: GroundTruth, write: Ack
 
 /** Slots (numbers from 0) of the replicas that have or had `write`, even if they removed it when a leader told them. */
 export function holdersOf(state: GroundTruth, write: AcknowledgedWrite): readonly number[] {
-  const holderMask = loggedAs(state, write)?.by ?? 0;
-  return [...write.copies.keys()].filter(
-    (slot) => ((write.copies[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || hasSlot(holderMask, slot),
+  const holderMask = findLoggedWrite(state, write)?.holderMask ?? 0;
+  return [...write.stateByDisk.keys()].filter(
+    (slot) => ((write.stateByDisk[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || hasSlot(holderMask, slot),
   );
 }
 
@@ -148,11 +152,11 @@ export function isHeldBy(write: AcknowledgedWrite, slot: number): boolean {
 
 /** Sets the state of a write on one disk, and remembers whether the disk ever had the write. */
 function setWriteState(write: AcknowledgedWrite, slot: number, copy: number): void {
-  if (slot >= write.copies.length)
-    write.copies = Uint8Array.from({ length: slot + 1 }, (_, index) => write.copies[index] ?? 0);
-  const { copies } = write;
-  copies[slot] =
-    copy | (copy === WriteState.held ? EVER_HELD_FLAG : (copies[slot] ?? WriteState.absent) & EVER_HELD_FLAG);
+  if (slot >= write.stateByDisk.length)
+    write.stateByDisk = Uint8Array.from({ length: slot + 1 }, (_, index) => write.stateByDisk[index] ?? 0);
+  const { stateByDisk } = write;
+  stateByDisk[slot] =
+    copy | (copy === WriteState.held ? EVER_HELD_FLAG : (stateByDisk[slot] ?? WriteState.absent) & EVER_HELD_FLAG);
 }
 
 function isInFlight({ orphaned }: GroundTruth, { version }: AcknowledgedWrite): boolean {
@@ -160,13 +164,13 @@ function isInFlight({ orphaned }: GroundTruth, { version }: AcknowledgedWrite): 
 }
 
 function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
-  if (write.lost) return false;
+  if (write.isLost) return false;
   const holderCount = countHeld(write, state.slots);
-  write.lost = (holderCount === 0 && !isInFlight(state, write)) || isOverwritten(state, write);
+  write.isLost = (holderCount === 0 && !isInFlight(state, write)) || isOverwritten(state, write);
   const update = holderCount < state.slots.length ? removeSettledWrite : addSettledWrite;
   update(state.settled[write.mode], write.version);
   if (write.isLate) update(state.settled.late, write.version);
-  return write.lost;
+  return write.isLost;
 }
 
 /** True if every member holds the write, or it is gone: then only the replacement of a whole disk can change that. */
@@ -188,14 +192,14 @@ function trackUnsettled(state: GroundTruth, write: AcknowledgedWrite): void {
 /** Adds a write whose client has heard that it is acknowledged. Returns it in a list if it is lost already. */
 export function recordAcknowledgedWrite(
   state: GroundTruth,
-  acknowledged: Omit<AcknowledgedWrite, "copies" | "lost">,
+  acknowledged: Omit<AcknowledgedWrite, "stateByDisk" | "isLost">,
   members: readonly { readonly disk: Disk }[],
 ): readonly AcknowledgedWrite[] {
   // The spread comes last, because V8 gives a separate shape to each object that starts with a spread and then gains
   // fields.
-  const write: AcknowledgedWrite = { copies: new Uint8Array(members.length), lost: false, ...acknowledged };
+  const write: AcknowledgedWrite = { stateByDisk: new Uint8Array(members.length), isLost: false, ...acknowledged };
   for (const [slot, { disk }] of members.entries()) setWriteState(write, slot, stateInLog(state, disk, write));
-  putTruth(state, write);
+  recordLatest(state, write);
   const newlyLost = checkForLoss(state, write) ? [write] : [];
   if (!isSettled(state, write)) trackUnsettled(state, write);
   return newlyLost;
@@ -269,10 +273,10 @@ export function afterDiskReplaced(
 ): readonly AcknowledgedWrite[] {
   const disks = members.map(({ disk }) => ({ disk, itemOf: itemsById(disk.snapshot) }));
   state.areSettledAtRisk = true;
-  const replacedDisk = present(disks[slot], "the disk that was replaced");
+  const replacedDisk = assertDefined(disks[slot], "the disk that was replaced");
   const newlyLost = [...revisitAll(state, slot, replacedDisk.disk, replacedDisk.itemOf)];
-  for (const { write } of state.truth.values()) {
-    if (write === undefined || write.lost || !isPreserved(writeStateOn(write, slot))) continue;
+  for (const { write } of state.latestById.values()) {
+    if (write === undefined || write.isLost || !isPreserved(writeStateOn(write, slot))) continue;
     // Writes that only some disks held were already checked above.
     if (isPreserved(stateInLog(state, replacedDisk.disk, write, replacedDisk.itemOf))) continue;
     for (const [index, { disk, itemOf }] of disks.entries()) {
@@ -306,7 +310,7 @@ export function recheckAfterMembershipChange(
   state.members = members;
   state.slots = allMembersOf(members).map(slotOf);
   const disks = replicas.map(({ disk }) => ({ disk, itemOf: itemsById(disk.snapshot) }));
-  const newest = [...state.truth.values()].flatMap(({ write }) => (write?.lost === false ? [write] : []));
+  const newest = [...state.latestById.values()].flatMap(({ write }) => (write?.isLost === false ? [write] : []));
   const writes = [...new Set([...unsettledWrites(state), ...newest])];
   state.unsettled.clear();
   return writes.filter((write) => {
@@ -325,7 +329,7 @@ export function unsettledWrites({ unsettled }: GroundTruth): readonly Acknowledg
 /** True if the acknowledged write with this version is on no member's disk, but may still reach one. */
 export function isOnlyInFlight(state: GroundTruth, version: Version): boolean {
   return unsettledAt(state, version.logIndex).some(
-    (write) => write.version.term === version.term && !write.lost && countHeld(write, state.slots) === 0,
+    (write) => write.version.term === version.term && !write.isLost && countHeld(write, state.slots) === 0,
   );
 }
 

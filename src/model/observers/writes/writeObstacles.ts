@@ -3,7 +3,7 @@
  * the quorum rules, and the setting to blame is the one without which the rules give another answer.
  */
 import type { ReplicaId } from "../../../base/ids.ts";
-import { between, type Micros } from "../../../base/units.ts";
+import { type Micros, timeBetween } from "../../../base/units.ts";
 import { pickResponsiveReplica } from "../../client/replicaBackoff.ts";
 import type { ClientState } from "../../client/state.ts";
 import { findReconnectTime } from "../../client/stickyConnection.ts";
@@ -33,7 +33,7 @@ export interface Obstacle {
   /** The replica whose absence has yet to be noticed. Only later events show whether a timeout ends this wait. */
   readonly replica?: ReplicaId;
   /** True while the controller does not work. The wait for `replica` then counts only if that did not prolong it. */
-  readonly isHeldUp?: boolean;
+  readonly waitsForController?: boolean;
   /** When the members of the controller or the metadata notice, which no event marks, and what follows then. */
   readonly until?: Micros;
   readonly next?: PhaseKind;
@@ -43,7 +43,7 @@ interface ObstacleContext {
   readonly cluster: ClusterView;
   readonly access: WriteAccess;
   /** The running replicas that the client reaches. */
-  readonly reached: readonly Member[];
+  readonly reachable: readonly Member[];
   /** The one among them that is in office. */
   readonly leader: Member | undefined;
 }
@@ -67,14 +67,14 @@ function awaitFollower(reachableMembers: readonly Member[], replica: ReplicaId):
 function findMetadataElection({ metadata, config }: ClusterView): readonly Obstacle[] {
   const [election, options] = [metadata?.group.election, config.cluster.metadata];
   return election && options
-    ? [{ kind: "metadataTimeout", until: between(options.electionTime, election.endsAt), next: "metadataElection" }]
+    ? [{ kind: "metadataTimeout", until: timeBetween(options.electionTime, election.endsAt), next: "metadataElection" }]
     : [];
 }
 
-function findLeaderlessObstacles({ cluster, access, reached }: ObstacleContext): readonly Obstacle[] {
+function findLeaderlessObstacles({ cluster, access, reachable }: ObstacleContext): readonly Obstacle[] {
   const { metadata } = cluster;
   const connectedIds = metadata?.connectedAfterElection ?? metadata?.connected;
-  const coordinators = reached.filter(({ id }) => connectedIds?.includes(id) ?? true);
+  const coordinators = reachable.filter(({ id }) => connectedIds?.includes(id) ?? true);
   if (coordinators.length === 0) {
     // A majority would not help before the others have noticed that their leader is gone.
     const until = metadata?.group.lossNoticedAt;
@@ -92,33 +92,35 @@ function findLeaderlessObstacles({ cluster, access, reached }: ObstacleContext):
   const awaitedIds = metadata?.unreachable ?? [];
   if (awaitedIds.length > 0 && canWrite(findRules(awaitedIds))) return [...election, { kind: "exclusion" }];
   const canStore = (member: Member): boolean =>
-    meetsQuorum(rules.writeQuorum(member.id, []), access.listStoring(member));
+    meetsQuorum(rules.writeQuorum(member.id, []), access.listStoringReplicas(member));
   return [...election, { kind: coordinators.some(canStore) ? "readQuorum" : "writeQuorum" }];
 }
 
 function findElectionObstacles(context: ObstacleContext): readonly Obstacle[] {
-  const { cluster, access, reached, leader } = context;
+  const { cluster, access, reachable, leader } = context;
   const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
-  if (leader !== undefined && rules.canAcknowledge(leader.id, access.listStoring(leader))) {
+  if (leader !== undefined && rules.canAcknowledge(leader.id, access.listStoringReplicas(leader))) {
     // The rules predict that a leader will carry on alone if it may, but it has to give up on its follower first.
     const replica = access.hasWriteQuorum(leader)
       ? undefined
-      : cluster.members.find(({ id }) => !access.listStoring(leader).includes(id))?.id;
+      : cluster.members.find(({ id }) => !access.listStoringReplicas(leader).includes(id))?.id;
     const leaderObstacles = listLeaderObstacles(context, "predecessorWait");
-    return replica === undefined ? leaderObstacles : [...leaderObstacles, awaitFollower(reached, replica)];
+    return replica === undefined ? leaderObstacles : [...leaderObstacles, awaitFollower(reachable, replica)];
   }
-  const electable = reached.filter((member) => meetsQuorum(rules.electionQuorum(), access.listStoring(member)));
-  const canWrite = (member: Member): boolean => rules.canAcknowledge(member.id, access.listStoring(member));
+  const electable = reachable.filter((member) =>
+    meetsQuorum(rules.electionQuorum(), access.listStoringReplicas(member)),
+  );
+  const canWrite = (member: Member): boolean => rules.canAcknowledge(member.id, access.listStoringReplicas(member));
   if (electable.some(canWrite)) return [{ kind: "election" }];
   // With more replicas there would be a majority, but writes that wait for all replicas would still stop.
   const voters = committedMembers(cluster).voters.length + 2;
   const needsMore = countGuaranteedCopies(cluster.config.cluster, voters) > countVotesToElect(voters);
   return [
     ...obstacleIf(electable.length === 0, "noMajority"),
-    ...obstacleIf((needsMore || electable.length > 0) && !reached.some(canWrite), "writeQuorum"),
+    ...obstacleIf((needsMore || electable.length > 0) && !reachable.some(canWrite), "writeQuorum"),
     // Missing replicas delay nothing before the first election timeout has run out.
     ...obstacleIf(
-      reached.every(({ status }) => status.role === "follower"),
+      reachable.every(({ status }) => status.role === "follower"),
       "election",
     ),
   ];
@@ -140,7 +142,7 @@ function findControllerOutage(
     ? [
         {
           kind: "controllerTimeout",
-          until: between(electionTimeOf(config), election.endsAt),
+          until: timeBetween(electionTimeOf(config), election.endsAt),
           next: "controllerElection",
         },
       ]
@@ -149,24 +151,24 @@ function findControllerOutage(
 
 /** The settings that forbid writes among the reached replicas, even if the controller does its part. */
 function findForbiddingSettings(
-  { cluster, access, reached, leader }: ObstacleContext,
+  { cluster, access, reachable, leader }: ObstacleContext,
   config: ControllerConfig,
   facts: ControllerFacts,
 ): readonly Obstacle[] {
-  const connectedIds = reached.map(({ id }) => id);
+  const connectedIds = reachable.map(({ id }) => id);
   const allowsWrites = (options: Partial<ControllerConfig>, eligible: readonly ReplicaId[]): boolean => {
     const hypotheticalConfig: ClusterConfig = { ...cluster.config.cluster, controller: { ...config, ...options } };
     const controller = { assignment: facts.assignment, connected: connectedIds, eligible };
     const rules: QuorumRules = quorumRulesOf(hypotheticalConfig, committedMembers(cluster), { controller });
     return leader === undefined
-      ? reached.some((member) => rules.canFailOver(member.id, access.listStoring(member)))
-      : rules.canAcknowledge(leader.id, access.listStoring(leader));
+      ? reachable.some((member) => rules.canFailOver(member.id, access.listStoringReplicas(member)))
+      : rules.canAcknowledge(leader.id, access.listStoringReplicas(leader));
   };
   const ineligible = allowsUncleanElection(cluster.config.cluster) ? "lagLimit" : "notInSync";
   return [
     ...obstacleIf(
       !allowsWrites({ minInSync: 1, minFollowers: 0 }, facts.eligible),
-      reached.some(hasData) ? ineligible : "noReplica",
+      reachable.some(hasData) ? ineligible : "noReplica",
     ),
     ...obstacleIf(!allowsWrites({ minFollowers: 0 }, connectedIds), "minInSync"),
     ...obstacleIf(!allowsWrites({ minInSync: 1 }, connectedIds), "minFollowers"),
@@ -175,11 +177,11 @@ function findForbiddingSettings(
 
 /** What a working controller and its leader still have to do. */
 function findPendingSteps(
-  { access, reached, leader }: ObstacleContext,
+  { access, reachable, leader }: ObstacleContext,
   controller: HostedController,
 ): readonly Obstacle[] {
   const { assignment } = controller;
-  const present = leader === undefined ? reached.map(({ id }) => id) : access.listStoring(leader);
+  const present = leader === undefined ? reachable.map(({ id }) => id) : access.listStoringReplicas(leader);
   const isUnnoticed = (id: ReplicaId): boolean => !present.includes(id) && !listDown(controller).includes(id);
   if (leader === undefined) {
     // A replica outside the in-sync set is appointed only once the whole set counts as down.
@@ -189,7 +191,7 @@ function findPendingSteps(
   }
   const { awaited = [], takesOver, handsOver } = access.leadershipOf(leader) ?? {};
   const replica = awaited.find(isUnnoticed);
-  if (replica !== undefined) return [awaitFollower(reached, replica)];
+  if (replica !== undefined) return [awaitFollower(reachable, replica)];
   return obstacleIf(!(takesOver || handsOver) || awaited.some((id) => !present.includes(id)), "inSyncChange");
 }
 
@@ -203,7 +205,7 @@ function isDropFirst(
   if (leader === undefined || dropFollowerAfter === undefined || !mayDropFollowers(cluster.config.cluster))
     return false;
   const { awaited = [] } = access.leadershipOf(leader) ?? {};
-  const missing = awaited.filter((id) => !access.listStoring(leader).includes(id));
+  const missing = awaited.filter((id) => !access.listStoringReplicas(leader).includes(id));
   if (missing.length === 0 || awaited.length - missing.length < countGuaranteedCopies(cluster.config.cluster))
     return false;
   if (outage.some(({ kind }) => kind !== "controllerTimeout")) return true;
@@ -219,14 +221,14 @@ function findControllerObstacles(
   config: ControllerConfig,
   facts: ControllerFacts,
 ): readonly Obstacle[] {
-  const { access, reached } = baseContext;
-  const leader = reached.find(
+  const { access, reachable } = baseContext;
+  const leader = reachable.find(
     (member) => member.id === facts.assignment.leader && access.leadershipOf(member) !== undefined,
   );
   const context = { ...baseContext, leader };
   const leaderObstacles = listLeaderObstacles(context, "promotion");
-  const settingObstacles = reached.length === 0 ? NO_REPLICA : findForbiddingSettings(context, config, facts);
-  const outage = findControllerOutage(controller, config, facts, reached);
+  const settingObstacles = reachable.length === 0 ? NO_REPLICA : findForbiddingSettings(context, config, facts);
+  const outage = findControllerOutage(controller, config, facts, reachable);
   if (settingObstacles.length === 0 && isDropFirst(context, config, outage))
     return [...leaderObstacles, { kind: "followerDrop" }];
   const isBlocked = settingObstacles.length + outage.length > 0;
@@ -236,7 +238,7 @@ function findControllerObstacles(
     ...settingObstacles,
     ...leaderObstacles,
     ...outage,
-    ...pending.map((step) => ({ ...step, isHeldUp: outage.length > 0 })),
+    ...pending.map((step) => ({ ...step, waitsForController: outage.length > 0 })),
   ];
 }
 
@@ -251,7 +253,7 @@ export function findClusterObstacles(
   const context = {
     cluster,
     access,
-    reached: reachableMembers,
+    reachable: reachableMembers,
     leader: reachableMembers.find((member) => access.leadershipOf(member)),
   };
   if (controller && facts && config.cluster.controller)
@@ -261,7 +263,7 @@ export function findClusterObstacles(
 }
 
 /** The replicas that a client can ask. */
-export interface Reach {
+export interface ReachableReplicas {
   /** They can acknowledge a write, and have been able to since `servingSince`. */
   readonly serving: readonly ReplicaId[];
   readonly servingSince: Micros;
@@ -270,7 +272,7 @@ export interface Reach {
 }
 
 /** True if a sticky client stays with a replica that cannot serve it, and would stay after a failover too. */
-export function isStuck(cluster: ClusterView, { id, believedLeader }: ClientState, reach: Reach): boolean {
+export function isStuck(cluster: ClusterView, { id, believedLeader }: ClientState, reach: ReachableReplicas): boolean {
   if (cluster.config.cluster.controller?.client !== "sticky" || reach.serving.includes(believedLeader)) return false;
   const leader = reach.answering.find((replica) => replica === cluster.controller?.assignment.leader);
   return listHeldClients(cluster, leader).some(({ clientId, isReconnecting }) => clientId === id && !isReconnecting);
@@ -280,18 +282,22 @@ export function isStuck(cluster: ClusterView, { id, believedLeader }: ClientStat
 export function findClientActivity(
   { config }: ClusterView,
   client: ClientState,
-  { serving, servingSince, answering }: Reach,
+  { serving, servingSince, answering }: ReachableReplicas,
   at: Micros,
 ): PhaseKind {
-  const writes = client.open.filter(({ ask }) => ask.kind === "write");
-  if (writes.some(({ awaiting, target, sentAt }) => awaiting && sentAt >= servingSince && serving.includes(target)))
+  const writes = client.openOperations.filter(({ request }) => request.kind === "write");
+  if (
+    writes.some(
+      ({ isAwaitingReply, target, sentAt }) => isAwaitingReply && sentAt >= servingSince && serving.includes(target),
+    )
+  )
     return "writeInFlight";
   if (!hasLeader(config.cluster))
-    return answering.includes(pickResponsiveReplica(client.known, client.believedLeader, at))
+    return answering.includes(pickResponsiveReplica(client.backoffs, client.believedLeader, at))
       ? "nextWrite"
       : "silentCoordinator";
   if (findReconnectTime({ state: client, at }) !== undefined) return "reconnect";
-  return answering.includes(client.believedLeader) && writes.every(({ awaiting }) => awaiting)
+  return answering.includes(client.believedLeader) && writes.every(({ isAwaitingReply }) => isAwaitingReply)
     ? "nextWrite"
     : "findingLeader";
 }

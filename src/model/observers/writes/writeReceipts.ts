@@ -58,12 +58,12 @@ export function recordEntryId(
 /** Marks the receipts of discarded writes. A write is not shown as lost while a restore has brought it back. */
 export function recordRestoreOutcomes(
   receipts: readonly ReceiptRecord[],
-  { givenUp, lost, recovered }: DiscardedWrites,
+  { abandoned, lost, recovered }: DiscardedWrites,
 ): void {
   for (const receipt of receipts) {
     const { entryId } = receipt;
     if (entryId === undefined) continue;
-    receipt.isDiscarded = isInRanges(givenUp, entryId);
+    receipt.isDiscarded = isInRanges(abandoned, entryId);
     if (isInRanges(lost, entryId)) receipt.isLost = !isInRanges(recovered, entryId);
   }
 }
@@ -117,7 +117,9 @@ function hasEntry(lineage: LogAncestry, disk: Disk, version: Version): boolean {
 
 /** True if `disk` has the write of the item `id` that became `version`. */
 export function hasWrite(lineage: LogAncestry, disk: Disk, id: string, version: Version): boolean {
-  return disk.peerDisk === undefined ? hasEntry(lineage, disk, version) : hasStored(disk.peerDisk, id, version);
+  return disk.leaderlessDisk === undefined
+    ? hasEntry(lineage, disk, version)
+    : hasStored(disk.leaderlessDisk, id, version);
 }
 
 /** The receipt of a write as a frame shows it, with the replicas that have the write now. */
@@ -130,15 +132,15 @@ export function receiptFrame(
   const { requestId, clientId, operation, askedAt, outcome } = write;
   const isStoredOn = ({ disk }: Member) => {
     if (version === undefined) return false;
-    const { peerDisk } = disk;
-    return isLost && peerDisk !== undefined
-      ? hasExactVersion(peerDisk, operation.id, version)
+    const { leaderlessDisk } = disk;
+    return isLost && leaderlessDisk !== undefined
+      ? hasExactVersion(leaderlessDisk, operation.id, version)
       : hasWrite(lineage, disk, operation.id, version);
   };
   return {
     ...{ requestId, clientId, operation, askedAt, redirects, version, latency },
     outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
-    copies: state.members.filter(isStoredOn).map(({ id }) => id),
+    storedOn: state.members.filter(isStoredOn).map(({ id }) => id),
     rolledBack: [...rolledBack].sort((a, b) => a - b),
     ...(outcome === "failed" && receipt.lacksMetadata && { lacksMetadata: true }),
     ...(predatesRestore(state, write) && { predatesRestore: true }),

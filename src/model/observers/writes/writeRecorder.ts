@@ -1,8 +1,8 @@
 /** Records how each write of a cluster or shard ended, in order to name the writes that the monitor only counts. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { type ClientId, slotOf } from "../../../base/ids.ts";
 import { isInRanges } from "../../../base/rangeSet.ts";
-import { between, type Micros } from "../../../base/units.ts";
+import { type Micros, timeBetween } from "../../../base/units.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
@@ -70,7 +70,8 @@ export class WriteRecorder {
     addObserver(cluster.state, this.#obstacles.observer, this.#losses.observer, {
       client: (_, { input }) => {
         this.#abandonedWrites.clear();
-        this.#requestedWrite = input.kind === "ask" && input.ask.kind === "write" ? input.ask.operation : undefined;
+        this.#requestedWrite =
+          input.kind === "ask" && input.request.kind === "write" ? input.request.operation : undefined;
       },
       fact: (event) => this.#noteFact(event),
       request: (event) => this.#noteRequest(event),
@@ -86,16 +87,16 @@ export class WriteRecorder {
     this.#traceUnreportedLosses();
     const monitor = monitorOf(this.#state);
     const losses = computeLosses(this.#state, monitor);
-    const outcomes = new Map<RequestId, LostWrite["fate"]>();
+    const outcomes = new Map<RequestId, LostWrite["outcome"]>();
     for (const { requestId } of losses.doomed) outcomes.set(requestId, "doomed");
     for (const { requestId } of listStrandedWrites(this.#state, monitor.truth, losses))
       outcomes.set(requestId, "stranded");
     return [...this.#acknowledged].flatMap(([requestId, { write, isLate, entryId, loss }]) => {
       const isRecovered = entryId !== undefined && isInRanges(monitor.discarded.recovered, entryId);
-      const fate = loss === undefined || isRecovered ? outcomes.get(requestId) : "lost";
-      if (fate === undefined) return [];
+      const outcome = loss === undefined || isRecovered ? outcomes.get(requestId) : "lost";
+      if (outcome === undefined) return [];
       const cause = loss?.isOverwritten ? "overwritten" : this.#losses.explainWrite(requestId);
-      return { ...write, fate, lost: fate === "lost" ? loss?.moment : undefined, isLate, cause };
+      return { ...write, outcome, lost: outcome === "lost" ? loss?.moment : undefined, isLate, cause };
     });
   }
 
@@ -111,10 +112,10 @@ export class WriteRecorder {
     if (count <= 0) return;
     this.#tracedLosses = lostWrites;
     const keptWrites = [...this.#acknowledged.values()].filter(({ loss }) => loss === undefined);
-    if (truth.peers !== undefined) {
+    if (truth.leaderless !== undefined) {
       if (reportedWrite === undefined) return;
       // The writes that overlap the newest one are reported one by one.
-      const newest = truth.peers.writes.get(reportedWrite.write.item) ?? [];
+      const newest = truth.leaderless.writes.get(reportedWrite.write.item) ?? [];
       const olderWrites = keptWrites
         .filter(({ write }) => write.item === reportedWrite.write.item)
         .filter(({ version }) => newest.every((otherWrite) => compareVersions(otherWrite.version, version) !== 0));
@@ -125,7 +126,7 @@ export class WriteRecorder {
     const members = this.#state.members.filter(({ id }) => truth.slots.includes(slotOf(id)));
     for (const acknowledgement of keptWrites) {
       const isDiscarded =
-        acknowledgement.entryId !== undefined && isInRanges(discarded.givenUp, acknowledgement.entryId);
+        acknowledgement.entryId !== undefined && isInRanges(discarded.abandoned, acknowledgement.entryId);
       if (!isDiscarded && !members.some((member) => hasEntry(truth, member, acknowledgement.version)))
         acknowledgement.loss = { moment: undefined, isOverwritten: false };
     }
@@ -146,7 +147,7 @@ export class WriteRecorder {
       setBounded(this.#acknowledged, fact.requestId, {
         write: this.#describe(event.clientId, fact.operation, moment),
         version: fact.version,
-        sentAt: between(fact.latency, at),
+        sentAt: timeBetween(fact.latency, at),
         isLate: !openRequests.has(fact.requestId),
         entryId: findAcknowledgedId(discarded.ids, fact, this.#state),
       });
@@ -159,7 +160,7 @@ export class WriteRecorder {
   #noteRequest({ kind, step, requestId, client, startedAt, at }: RequestEvent): void {
     if (kind !== "writes" || requestId === undefined) return;
     if (step === "failed" || step === "unknown" || step === "skipped") {
-      const write = present(this.#abandonedWrites.get(requestId), "the write that has failed");
+      const write = assertDefined(this.#abandonedWrites.get(requestId), "the write that has failed");
       const cause = findMainObstacle(this.#obstacles.split(client, { from: startedAt, to: at }));
       setBounded(this.#failed, requestId, { ...write, outcome: step, cause });
     } else if (step === "reopened") this.#failed.delete(requestId);

@@ -1,6 +1,6 @@
 /** Finds the clients that are waiting, or have waited, for a write for longer than latency explains. */
 import type { ClientId } from "../../../base/ids.ts";
-import { between, type Micros, micros, ZERO } from "../../../base/units.ts";
+import { type Micros, micros, timeBetween, ZERO } from "../../../base/units.ts";
 import { measureWait, type RequestAccount } from "../requests/requestAccount.ts";
 import { isStalled } from "../requests/requestFigures.ts";
 
@@ -13,7 +13,7 @@ export interface RequestsSoFar {
 /** A client's unfinished wait for an acknowledgement from one shard. */
 export interface WriteStall {
   readonly client: ClientId;
-  readonly waited: Micros;
+  readonly duration: Micros;
   /** For each client, the time since the same shard last acknowledged one of its writes. */
   readonly sinceSuccess: ReadonlyMap<ClientId, Micros>;
 }
@@ -23,8 +23,8 @@ export function listWriteStalls({ accounts, now }: RequestsSoFar): readonly Writ
     writes.flatMap((stream) => {
       const { client, wait } = stream;
       if (wait === undefined || !isStalled(stream, now)) return [];
-      const successes = writes.map((write) => [write.client, between(write.lastSucceededAt ?? ZERO, now)] as const);
-      return [{ client, waited: micros(measureWait(wait, now)), sinceSuccess: new Map(successes) }];
+      const successes = writes.map((write) => [write.client, timeBetween(write.lastSucceededAt ?? ZERO, now)] as const);
+      return [{ client, duration: micros(measureWait(wait, now)), sinceSuccess: new Map(successes) }];
     }),
   );
 }

@@ -1,7 +1,7 @@
 /** The effective settings of a cluster. The cluster type overrides some configured values. */
 
 import { majorityOf, type ReplicaId, replicaId, term } from "../../../base/ids.ts";
-import { after, earlier, later, type Micros, micros, NEVER, seconds, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, minTime, NEVER, seconds, ZERO } from "../../../base/units.ts";
 import type { Assignment, ControllerConfig } from "../controller/controller.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../leaderless/leaderless.ts";
 import type { MetadataConfig } from "../leaderless/metadata.ts";
@@ -48,18 +48,18 @@ export function onlyLeaderAnswers(policy: ReadPolicy): boolean {
 }
 
 /** True if any single replica may answer a read. In a leaderless cluster, a read needs R replicas instead. */
-export function anyMayAnswer(cluster: ClusterConfig): boolean {
+export function canAnyReplicaAnswer(cluster: ClusterConfig): boolean {
   const policy = effectiveReadPolicy(cluster);
   return policy === "any" || policy === "session" || policy === "monotonic" || policy === "bounded";
 }
 
 /** True if a write waits for W replicas. In the other modes W has no effect. */
-export function waitsForW({ mode }: Pick<ClusterConfig, "mode">): boolean {
+export function usesWriteQuorum({ mode }: Pick<ClusterConfig, "mode">): boolean {
   return mode === "quorum" || !hasLeader({ mode });
 }
 
 /** True if a read waits for R answers. Under the other read policies R has no effect. */
-export function waitsForR(cluster: Pick<ClusterConfig, "mode" | "readPolicy">): boolean {
+export function usesReadQuorum(cluster: Pick<ClusterConfig, "mode" | "readPolicy">): boolean {
   return effectiveReadPolicy(cluster) === "quorum";
 }
 
@@ -187,7 +187,7 @@ const JOIN_LAG_LIMIT = seconds(1);
 
 /** The most lag with which a follower may join the in-sync set. A long `electionTimeout` allows for a slow network. */
 export function maxLagToJoin({ electionTimeout }: ClusterConfig, { maxLag }: ControllerConfig): Micros {
-  return earlier(micros(maxLag / 2), later(JOIN_LAG_LIMIT, electionTimeout.max));
+  return minTime(micros(maxLag / 2), maxTime(JOIN_LAG_LIMIT, electionTimeout.max));
 }
 
 /** If only the leader is in sync, every failover is an unclean election, so the default allows one then. */
@@ -217,7 +217,7 @@ export function restartTimeOf({ restartTime }: Pick<ClusterConfig, "restartTime"
 
 /** The time from a replica's last ping until the controller declares it down. */
 export function silenceLimitOf({ failoverAfter, silenceFrom, pingInterval }: ControllerConfig): Micros {
-  return silenceFrom === "missedPing" ? after(failoverAfter, pingInterval) : failoverAfter;
+  return silenceFrom === "missedPing" ? addTime(failoverAfter, pingInterval) : failoverAfter;
 }
 
 /** True if a transfer promotes the successor at once, so that it may lack the leader's last writes. */

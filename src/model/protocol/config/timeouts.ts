@@ -2,7 +2,7 @@
 
 import { ln, pow } from "../../../base/deterministicMath.ts";
 import { type Address, CONTROLLER, clientIds, nameOf, replicaIds } from "../../../base/ids.ts";
-import { later, type Micros, micros, millis, NEVER, toMillis, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, millis, NEVER, toMillis, ZERO } from "../../../base/units.ts";
 import { longestLatency } from "../network/latency.ts";
 import { latencyOneWay } from "../network/roundTrips.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "./config.ts";
@@ -12,7 +12,7 @@ import { electionTimeoutOf, maxLagToJoin } from "./effectiveConfig.ts";
 interface RoundTrip {
   readonly from: Address;
   readonly to: Address;
-  readonly takes: Micros;
+  readonly duration: Micros;
 }
 
 /** The longest round trip from one of `senders` to one of `receivers`; undefined if there is no pair. */
@@ -27,7 +27,7 @@ function longestRoundTrip(
       if (from === to) continue;
       const outboundLatency = longestLatency(latencyOneWay(network, from, to, "request"));
       const duration = micros(outboundLatency + longestLatency(latencyOneWay(network, to, from, "reply")));
-      if (longest === undefined || duration > longest.takes) longest = { from, to, takes: duration };
+      if (longest === undefined || duration > longest.duration) longest = { from, to, duration };
     }
   }
   return longest;
@@ -43,7 +43,7 @@ export function suggestTimings(
 ): Pick<ClusterConfig, "electionTimeout" | "heartbeatInterval"> {
   const replicas = replicaIds(replicaCount);
   const { electionTimeout, heartbeatInterval } = DEFAULT_CLUSTER;
-  const roundTripMs = toMillis(longestRoundTrip(network, replicas, replicas)?.takes ?? micros(0));
+  const roundTripMs = toMillis(longestRoundTrip(network, replicas, replicas)?.duration ?? micros(0));
   const min = Math.ceil(roundTripMs / 10) * 50;
   if (millis(min) <= electionTimeout.min) return { electionTimeout, heartbeatInterval };
   return {
@@ -84,7 +84,7 @@ function checkTimeoutSpread({ cluster, network }: RunConfig): string | undefined
   const spread = toMillis(between);
   const { latency, latencyByClass } = network.quality;
   const { request = latency, reply = latency } = latencyByClass ?? {};
-  const oneWay = Number(toMillis(later(longestLatency(request), longestLatency(reply))).toFixed(1));
+  const oneWay = Number(toMillis(maxTime(longestLatency(request), longestLatency(reply))).toFixed(1));
   const ratio = spread / oneWay;
   if (!(ratio < SPLIT_VOTES.advised.ratio)) return undefined;
   const ratioText = ratio < 1 ? "less than the" : `${Number(ratio.toFixed(1))} times the`;
@@ -95,8 +95,8 @@ function checkControllerTimeouts({ cluster, network }: RunConfig): readonly stri
   if (cluster.controller === undefined) return [];
   const { lease = NEVER, pingInterval, maxLag } = cluster.controller;
   const replicas = replicaIds(cluster.replicaCount);
-  const renewal = micros(pingInterval + (longestRoundTrip(network, replicas, [CONTROLLER])?.takes ?? 0));
-  const lag = longestRoundTrip(network, replicas, replicas)?.takes ?? ZERO;
+  const renewal = micros(pingInterval + (longestRoundTrip(network, replicas, [CONTROLLER])?.duration ?? 0));
+  const lag = longestRoundTrip(network, replicas, replicas)?.duration ?? ZERO;
   const warnings: string[] = [];
   if (renewal >= lease)
     warnings.push(
@@ -125,14 +125,14 @@ export function timingWarnings(config: RunConfig): readonly string[] {
     ...checkControllerTimeouts(config),
   ].filter((warning) => warning !== undefined);
   const { min } = electionTimeoutOf(cluster) ?? { min: NEVER };
-  if (replicaRoundTrip !== undefined && min < replicaRoundTrip.takes) {
+  if (replicaRoundTrip !== undefined && min < replicaRoundTrip.duration) {
     warnings.push(
-      `The shortest election timeout is ${formatMillis(min)}, but a round trip from ${nameOf(replicaRoundTrip.from)} to ${nameOf(replicaRoundTrip.to)} takes up to ${formatMillis(replicaRoundTrip.takes)}. An election can time out before its votes arrive.`,
+      `The shortest election timeout is ${formatMillis(min)}, but a round trip from ${nameOf(replicaRoundTrip.from)} to ${nameOf(replicaRoundTrip.to)} takes up to ${formatMillis(replicaRoundTrip.duration)}. An election can time out before its votes arrive.`,
     );
   }
-  if (toReplicas !== undefined && workload.clientTimeout < toReplicas.takes) {
+  if (toReplicas !== undefined && workload.clientTimeout < toReplicas.duration) {
     warnings.push(
-      `Clients time out after ${formatMillis(workload.clientTimeout)}, but a round trip from ${nameOf(toReplicas.from)} to ${nameOf(toReplicas.to)} takes up to ${formatMillis(toReplicas.takes)}. They may give up before the reply arrives.`,
+      `Clients time out after ${formatMillis(workload.clientTimeout)}, but a round trip from ${nameOf(toReplicas.from)} to ${nameOf(toReplicas.to)} takes up to ${formatMillis(toReplicas.duration)}. They may give up before the reply arrives.`,
     );
   }
   return warnings;

@@ -182,14 +182,14 @@ export interface MemberView extends ControllerMember {
   /** The status of the member's machine, whatever has happened to the controller as a whole. */
   readonly ownStatus: ControllerStatus;
   /** The data machines, running or not, whose links to and from this member work. */
-  readonly reaches: readonly ReplicaId[];
+  readonly reachableMachines: readonly ReplicaId[];
 }
 
 /** The members of a controller that is not separate, or the voters of the metadata. All shards have the same view. */
 export interface ControllerGroupView {
   readonly members: readonly MemberView[];
   /** The size of a majority. */
-  readonly needed: number;
+  readonly majoritySize: number;
   /** The member that runs the controller. Undefined during an election, and while no member reaches a majority. */
   readonly leader: Address | undefined;
   /** Set while there is no leading member, but `successor` reaches a majority and will take over at `endsAt`. */
@@ -213,8 +213,8 @@ export interface ControllerFacts {
    * appointed only once the whole set is down.
    */
   readonly eligible: readonly ReplicaId[];
-  /** With members: the controller works only while `needed` of the replicas `among` run and are connected. */
-  readonly majority?: { readonly among: readonly ReplicaId[]; readonly needed: number } | undefined;
+  /** With members: the controller works only while `needed` of the replicas `electorate` run and are connected. */
+  readonly majority?: { readonly electorate: readonly ReplicaId[]; readonly needed: number } | undefined;
   /** While the members elect a leader, `connected` is empty. These replicas will reach the successor. */
   readonly connectedAfterElection?: readonly ReplicaId[] | undefined;
 }

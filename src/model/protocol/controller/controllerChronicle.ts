@@ -20,34 +20,34 @@ export interface InSyncRequest {
 }
 
 export type ControllerStatement =
-  | { readonly kind: "pings"; readonly who: ReplicaId }
-  | { readonly kind: "bestInSync"; readonly who: ReplicaId }
+  | { readonly kind: "pings"; readonly actor: ReplicaId }
+  | { readonly kind: "bestInSync"; readonly actor: ReplicaId }
   | { readonly kind: "noneInSync" }
   | { readonly kind: "vacant"; readonly canElect: boolean }
   | { readonly kind: "timeoutsRestarted" }
-  | { readonly kind: "newDisk"; readonly who: ReplicaId }
-  | { readonly kind: "askedToRemove"; readonly who: ReplicaId; readonly follower: ReplicaId }
-  | { readonly kind: "lagged"; readonly who: ReplicaId; readonly maxLag: Micros }
-  | { readonly kind: "leaving"; readonly who: ReplicaId }
+  | { readonly kind: "newDisk"; readonly actor: ReplicaId }
+  | { readonly kind: "askedToRemove"; readonly actor: ReplicaId; readonly follower: ReplicaId }
+  | { readonly kind: "lagged"; readonly actor: ReplicaId; readonly maxLag: Micros }
+  | { readonly kind: "leaving"; readonly actor: ReplicaId }
   | { readonly kind: "surplus" }
-  | { readonly kind: "caughtUp"; readonly who: ReplicaId }
-  | { readonly kind: "joining"; readonly who: ReplicaId }
-  | { readonly kind: "leaseNotRenewed"; readonly who: ReplicaId; readonly lease: Micros }
-  | { readonly kind: "notAwaited"; readonly who: ReplicaId; readonly followers: readonly ReplicaId[] }
+  | { readonly kind: "caughtUp"; readonly actor: ReplicaId }
+  | { readonly kind: "joining"; readonly actor: ReplicaId }
+  | { readonly kind: "leaseNotRenewed"; readonly actor: ReplicaId; readonly lease: Micros }
+  | { readonly kind: "notAwaited"; readonly actor: ReplicaId; readonly followers: readonly ReplicaId[] }
   | {
       readonly kind: "waited";
-      readonly who: ReplicaId;
+      readonly actor: ReplicaId;
       readonly follower: ReplicaId;
-      readonly lasted: Micros;
+      readonly duration: Micros;
       readonly outcome: "confirmed" | "gaveUp" | "waiting";
     }
-  | { readonly kind: "requestUnanswered"; readonly who: ReplicaId }
+  | { readonly kind: "requestUnanswered"; readonly actor: ReplicaId }
   | { readonly kind: "atMinimum" }
   | {
       readonly kind: "droppedFollower";
-      readonly who: ReplicaId;
+      readonly actor: ReplicaId;
       readonly follower: ReplicaId;
       readonly silence: Micros;
     }
-  | { readonly kind: "stillListed"; readonly who: ReplicaId }
-  | { readonly kind: "removalNotDue"; readonly who: ReplicaId; readonly maxLag: Micros };
+  | { readonly kind: "stillListed"; readonly actor: ReplicaId }
+  | { readonly kind: "removalNotDue"; readonly actor: ReplicaId; readonly maxLag: Micros };

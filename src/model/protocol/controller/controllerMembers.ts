@@ -10,7 +10,7 @@ import {
   type ReplicaId,
   replicaIds,
 } from "../../../base/ids.ts";
-import { after, type Micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, ZERO } from "../../../base/units.ts";
 import { type ClusterConfig, memberCount, type RunConfig } from "../config/config.ts";
 import { metadataOf } from "../config/effectiveConfig.ts";
 import type { MetadataConfig } from "../leaderless/metadata.ts";
@@ -84,13 +84,13 @@ export function listMemberMachines(config: Layout, machines?: readonly ReplicaId
     .filter(isReplica);
 }
 
-export interface Place {
+export interface FailureDomain {
   readonly name: string;
   readonly machines: readonly ReplicaId[];
 }
 
 /** The zones of a sharded cluster, or the regions of an unsharded one. */
-export function listPlaces({ cluster, shards }: Layout): readonly Place[] {
+export function listFailureDomains({ cluster, shards }: Layout): readonly FailureDomain[] {
   if (shards !== undefined) return shards.zones ?? [];
   return cluster.regions.map(({ name, replicas }) => ({ name, machines: replicas }));
 }
@@ -107,9 +107,9 @@ export function listSinglePointsOfFailure(config: Layout): {
 } {
   const members = listControllerMembers(config);
   const tolerableFailures = members.length - countNeededMembers(groupConfigOf(config.cluster), members.length);
-  const countIn = ({ name, machines }: Place): number =>
+  const countIn = ({ name, machines }: FailureDomain): number =>
     members.filter(({ address, zone }) => zone === name || machines.some((id) => id === address)).length;
-  const zones = listPlaces(config).filter((zone) => members.length > 0 && countIn(zone) > tolerableFailures);
+  const zones = listFailureDomains(config).filter((zone) => members.length > 0 && countIn(zone) > tolerableFailures);
   return { machines: tolerableFailures > 0 ? [] : listMemberMachines(config), zones: zones.map(({ name }) => name) };
 }
 
@@ -120,11 +120,11 @@ export function wouldLoseMajority(
 ): boolean {
   if (group === undefined) return false;
   const remainingMembers = group.members.filter(({ address }) => !stoppedAddresses.includes(address));
-  const side = group.members.find(({ address }) => address === group.leader)?.reaches ?? [];
+  const side = group.members.find(({ address }) => address === group.leader)?.reachableMachines ?? [];
   const running = remainingMembers.filter(
-    ({ status, reaches }) => status === "up" && reaches.some((id) => side.includes(id)),
+    ({ status, reachableMachines }) => status === "up" && reachableMachines.some((id) => side.includes(id)),
   );
-  return running.length < Math.min(group.needed, remainingMembers.length);
+  return running.length < Math.min(group.majoritySize, remainingMembers.length);
 }
 
 export function leaderTimeoutOf({ leaderTimeout, failoverAfter }: ControllerConfig): Micros {
@@ -137,7 +137,7 @@ export function electionTimeOf({ electionTime, pingInterval }: ControllerConfig)
 
 /** The time for which the controller stops when its leading member falls silent. */
 export function findReelectionTime(config: ControllerConfig): Micros {
-  return config.members === undefined ? ZERO : after(leaderTimeoutOf(config), electionTimeOf(config));
+  return config.members === undefined ? ZERO : addTime(leaderTimeoutOf(config), electionTimeOf(config));
 }
 
 /**

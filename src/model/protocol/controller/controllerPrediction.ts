@@ -6,8 +6,10 @@ import type { ControllerFrame, ControllerGroupView, MemberView } from "./control
 
 /** A view lists only the links to data machines, so two members without one are together if they reach the same machines. */
 function areTogether(a: MemberView, b: MemberView): boolean {
-  if (isReplica(b.address)) return a.reaches.includes(b.address);
-  return isReplica(a.address) ? b.reaches.includes(a.address) : `${a.reaches}` === `${b.reaches}`;
+  if (isReplica(b.address)) return a.reachableMachines.includes(b.address);
+  return isReplica(a.address)
+    ? b.reachableMachines.includes(a.address)
+    : `${a.reachableMachines}` === `${b.reachableMachines}`;
 }
 
 function countVotes(members: readonly MemberView[], candidate: MemberView): number {
@@ -20,23 +22,23 @@ export function countUnitedMembers({ members }: ControllerGroupView): number {
 }
 
 /** A fault or repair that has not happened. */
-export interface SupposedChange {
+export interface HypotheticalChange {
   readonly stopped?: readonly Address[];
   /** The members that have their own machines in this zone stop too. */
   readonly zone?: string | undefined;
   /** A machine, a member or the whole controller, which runs again. */
-  readonly started?: Address;
+  readonly restartedAddress?: Address;
   /** The partition that replaces all cuts. Whoever it does not name is on a further side, so `[]` heals the network. */
   readonly groups?: readonly (readonly Address[])[];
 }
 
 function predictStatus(
   { address, status, ownStatus, ...member }: MemberView,
-  { stopped, zone, started }: SupposedChange,
+  { stopped, zone, restartedAddress }: HypotheticalChange,
   isUp: boolean,
 ): MemberView["status"] {
   if (stopped?.includes(address) || (zone !== undefined && zone === member.zone)) return "down";
-  return started === CONTROLLER ? ownStatus : started === address && isUp ? "up" : status;
+  return restartedAddress === CONTROLLER ? ownStatus : restartedAddress === address && isUp ? "up" : status;
 }
 
 type Placement = Pick<ControllerFrame, "status" | "group" | "connected" | "connectedAfterElection" | "majority">;
@@ -45,14 +47,14 @@ type Placement = Pick<ControllerFrame, "status" | "group" | "connected" | "conne
  * The controller after a change, once any election has ended: it is on the side that has a majority of its members.
  * `machines` has the machine of each replica, by slot. Without `groups`, a separate controller keeps its connections.
  */
-export function supposeController<Placed extends Placement>(
+export function predictController<Placed extends Placement>(
   controller: Placed,
   machines: readonly (ReplicaId | undefined)[],
-  change: SupposedChange,
+  change: HypotheticalChange,
 ): Placed {
   const { group, connected, connectedAfterElection = connected } = controller;
   const { groups } = change;
-  const status = change.started === CONTROLLER ? "up" : controller.status;
+  const status = change.restartedAddress === CONTROLLER ? "up" : controller.status;
   const findSide = (address: Address) => groups?.find((side) => side.includes(address));
   const sideOf = (address: Address) => findSide(address) ?? (isReplica(address) ? undefined : findSide(CONTROLLER));
   const listReplicasOn = (isReached: (machine: ReplicaId) => boolean): readonly ReplicaId[] =>
@@ -72,21 +74,23 @@ export function supposeController<Placed extends Placement>(
     (member): MemberView => ({
       ...member,
       status: predictStatus(member, change, status === "up"),
-      reaches:
-        groups === undefined ? member.reaches : allAddresses.filter((id) => sideOf(id) === sideOf(member.address)),
+      reachableMachines:
+        groups === undefined
+          ? member.reachableMachines
+          : allAddresses.filter((id) => sideOf(id) === sideOf(member.address)),
     }),
   );
-  const candidates = members.filter((member) => countVotes(members, member) >= group.needed);
+  const candidates = members.filter((member) => countVotes(members, member) >= group.majoritySize);
   const currentLeader = candidates.find(({ address }) => address === (group.leader ?? group.election?.successor));
   const leader = currentLeader ?? candidates[0];
   return {
     ...controller,
     status,
-    group: { members, needed: group.needed, leader: leader?.address },
+    group: { members, majoritySize: group.majoritySize, leader: leader?.address },
     connected:
       currentLeader && groups === undefined
         ? connectedAfterElection
-        : listReplicasOn((id) => leader?.reaches.includes(id) === true),
+        : listReplicasOn((id) => leader?.reachableMachines.includes(id) === true),
     connectedAfterElection: undefined,
     majority: undefined,
   };
@@ -96,17 +100,17 @@ export function supposeController<Placed extends Placement>(
  * The metadata just after a change. If the change calls for an election, only `connectedAfterElection` has replicas.
  * `unreachable` is filled even without `excludeAfter`.
  */
-export function supposeMetadata(
+export function predictMetadata(
   metadata: MetadataFrame,
   machines: readonly (ReplicaId | undefined)[],
-  change: SupposedChange,
+  change: HypotheticalChange,
 ): MetadataFrame {
-  const { group, connected } = supposeController({ ...metadata, status: "up" }, machines, change);
+  const { group, connected } = predictController({ ...metadata, status: "up" }, machines, change);
   const running: readonly Address[] =
     metadata.group.running ?? group.members.flatMap(({ address, ownStatus }) => (ownStatus === "up" ? address : []));
   const isUp = (machine: ReplicaId | undefined): boolean =>
     machine !== undefined &&
-    (running.includes(machine) || machine === change.started) &&
+    (running.includes(machine) || machine === change.restartedAddress) &&
     !change.stopped?.includes(machine);
   const absentReplicas = machines.flatMap((machine, slot) =>
     isUp(machine) && connected.includes(replicaId(slot + 1)) ? [] : replicaId(slot + 1),
@@ -118,6 +122,6 @@ export function supposeMetadata(
     connectedAfterElection: keepsLeader ? undefined : connected,
     excluded: metadata.excluded.filter((id) => absentReplicas.includes(id)),
     unreachable: absentReplicas,
-    majority: { among: [], needed: 0 },
+    majority: { electorate: [], needed: 0 },
   };
 }

@@ -16,10 +16,10 @@ export type EventId = number;
 
 /** The cause of an event. */
 export type Trigger =
-  | { readonly kind: "message"; readonly flight: number }
+  | { readonly kind: "message"; readonly messageId: number }
   | { readonly kind: "timer"; readonly timer: TimerKind | "client" }
   /** The workload or the user asks a client for a write, a read or a search. */
-  | { readonly kind: "ask"; readonly what: "put" | "delete" | "get" | "search"; readonly id: string }
+  | { readonly kind: "ask"; readonly operation: "put" | "delete" | "get" | "search"; readonly id: string }
   /** An input from outside the cluster has reached the replica or client, such as new settings, a fault or a promotion. */
   | { readonly kind: "told" }
   | { readonly kind: "command"; readonly command: Command | SelectorCommand; readonly by?: CommandSource };
@@ -44,15 +44,15 @@ export interface ChronicleEvent {
   readonly id: EventId;
   readonly at: Micros;
   /** In whose lane the event is drawn; undefined for a command without a single target. */
-  readonly who: Address | undefined;
+  readonly actor: Address | undefined;
   readonly trigger: Trigger;
   /** The earlier event whose work this event finishes, after a wait for the disk or a busy replica; else undefined. */
-  readonly continues: EventId | undefined;
+  readonly continuesEvent: EventId | undefined;
   readonly facts: readonly ClusterEvent[];
   /** State of the replica after the event; undefined for clients, the controller and commands. */
-  readonly standing: ReplicaStateAfterEvent | undefined;
+  readonly replicaState: ReplicaStateAfterEvent | undefined;
   /** Effects of the event on a replica in a leaderless cluster; undefined if there is nothing to describe. */
-  readonly peerEffects?: LeaderlessEffects | undefined;
+  readonly leaderlessEffects?: LeaderlessEffects | undefined;
   readonly inSyncRequest?: InSyncRequest;
 }
 
@@ -74,14 +74,16 @@ export interface ChronicleMessage {
   readonly sentAt: Micros;
   /** Time at which the message arrives, or would have arrived if it is lost. */
   readonly arrivesAt: Micros;
-  readonly lost: { readonly at: Micros; readonly reason: LossReason; readonly by: EventId | undefined } | undefined;
+  readonly lost:
+    | { readonly at: Micros; readonly reason: LossReason; readonly causedBy: EventId | undefined }
+    | undefined;
   /** The event in which the message was sent; undefined if that event is outside the span. */
   readonly sentIn: EventId | undefined;
   /** The event that the message caused on arrival; undefined if that event is outside the span. */
   readonly arrivedIn: EventId | undefined;
   readonly content: MessageSummary;
   /** Versions of items that the message brings to a replica in a leaderless cluster. */
-  readonly carries?: readonly HeldVersion[] | undefined;
+  readonly carriedVersions?: readonly HeldVersion[] | undefined;
 }
 
 /** State of one replica at the beginning of a chronicle. */
@@ -89,7 +91,7 @@ export interface InitialReplicaState {
   readonly replicaId: ReplicaId;
   readonly alive: boolean;
   readonly paused: boolean;
-  readonly standing: ReplicaStateAfterEvent | undefined;
+  readonly replicaState: ReplicaStateAfterEvent | undefined;
   /** True for a replica that had already been removed permanently. */
   readonly hasLeft?: true;
   /** Time at which a newcomer starts within the chronicle; before it, the replica does not exist. */
@@ -103,8 +105,8 @@ export interface Chronicle {
   /** End of the span, exclusive. It is earlier than the requested end if the limit of events was reached. */
   readonly to: Micros;
   /** True if the limit of events shortened the span. */
-  readonly isCut: boolean;
-  readonly beginning: readonly InitialReplicaState[];
+  readonly isTruncated: boolean;
+  readonly initialStates: readonly InitialReplicaState[];
   /** Absent if the cluster has no controller. */
   readonly controller?: InitialControllerState | undefined;
   readonly events: readonly ChronicleEvent[];
@@ -120,7 +122,7 @@ export interface ChronicleSpan {
 }
 
 /** A request for an explanation. `reach` overrides how far before `at` to search for causes. */
-export type WhyQuestion = WhySubject & { readonly reach?: Micros | undefined };
+export type WhyQuestion = WhySubject & { readonly lookback?: Micros | undefined };
 
 type WhySubject =
   | { readonly kind: "event"; readonly at: Micros; readonly event: EventId }
@@ -155,35 +157,35 @@ export type Claim =
     }
   | {
       readonly kind: "silence";
-      readonly who: Address;
-      readonly lasted: Micros;
-      /** The silent replica, which can also be a follower if `who` is the controller. */
+      readonly actor: Address;
+      readonly duration: Micros;
+      /** The silent replica, which can also be a follower if `actor` is the controller. */
       readonly leader: ReplicaId | undefined;
     }
   /** The replica was a candidate in the terms `from` to `to`, one after the other, and won none of these elections. */
-  | { readonly kind: "failedElections"; readonly who: ReplicaId; readonly from: number; readonly to: number }
-  | { readonly kind: "beats"; readonly who: ReplicaId; readonly term: Term }
-  | { readonly kind: "stored"; readonly who: ReplicaId; readonly version: Version }
+  | { readonly kind: "failedElections"; readonly actor: ReplicaId; readonly from: number; readonly to: number }
+  | { readonly kind: "beats"; readonly actor: ReplicaId; readonly term: Term }
+  | { readonly kind: "stored"; readonly actor: ReplicaId; readonly version: Version }
   | {
       readonly kind: "committed";
-      readonly who: ReplicaId;
+      readonly actor: ReplicaId;
       readonly index: LogIndex;
       /** The replicas that the leader counted towards the commit; empty for a follower. */
-      readonly copies: readonly ReplicaId[];
+      readonly storedOn: readonly ReplicaId[];
     }
   | {
       readonly kind: "asked";
       readonly client: Address;
-      readonly what: "put" | "delete" | "get" | "search";
+      readonly operation: "put" | "delete" | "get" | "search";
       readonly id: string;
     }
   | {
       readonly kind: "unapplied";
-      readonly who: ReplicaId;
+      readonly actor: ReplicaId;
       readonly version: Version;
       readonly id: string;
       /** The replica did not know that the entry is committed, lacked it, was not running, or had not refreshed. */
-      readonly how: "uncommitted" | "absent" | "down" | "unsearchable";
+      readonly state: "uncommitted" | "absent" | "down" | "unsearchable";
     }
   | { readonly kind: "underWay"; readonly message: ChronicleMessage }
   | {
@@ -192,21 +194,21 @@ export type Claim =
       readonly to: ReplicaId;
       readonly version: Version;
     }
-  | { readonly kind: "refusesWrites"; readonly who: ReplicaId }
+  | { readonly kind: "refusesWrites"; readonly actor: ReplicaId }
   /** A write did not reach the replicas `to`. */
   | { readonly kind: "copiesLost"; readonly from: ReplicaId; readonly to: readonly ReplicaId[] }
   | { readonly kind: "began" }
   /** The cause lies before the span in which reasons were looked for. */
   | { readonly kind: "earlier" };
 
-/** One step of an explanation; `because` has the steps that explain it in turn. */
+/** One step of an explanation; `causes` has the steps that explain it in turn. */
 export interface Reason {
   readonly claim: Claim;
   readonly at: Micros | undefined;
   readonly event: EventId | undefined;
   /** Id of the message that this step mentions, mostly the cause of its event; undefined without a message. */
-  readonly flight: number | undefined;
-  readonly because: readonly Reason[];
+  readonly messageId: number | undefined;
+  readonly causes: readonly Reason[];
   /** True if the reasons for this step are already given elsewhere in the explanation. */
   readonly isRepeated: boolean;
 }
@@ -214,8 +216,8 @@ export interface Reason {
 /** The causes of an event, reduced to those that mattered. */
 export interface Explanation {
   readonly reason: Reason;
-  /** The time `to` up to which the past was searched; `goesOn` is true if a search further back may find more. */
-  readonly lookedBack?: { readonly to: Micros; readonly goesOn: boolean } | undefined;
+  /** The time `to` up to which the past was searched; `canGoFurther` is true if a search further back may find more. */
+  readonly searchedBack?: { readonly to: Micros; readonly canGoFurther: boolean } | undefined;
   /** Every event and message that the explanation mentions. */
   readonly events: readonly ChronicleEvent[];
   readonly messages: readonly ChronicleMessage[];

@@ -54,7 +54,7 @@ export type MessageRole =
 /** A message that concerns the item. */
 export interface ItemMessage {
   /** The id of the message in `Frame.flights`. */
-  readonly flight: number;
+  readonly messageId: number;
   readonly from: Address;
   readonly to: Address;
   readonly role: MessageRole;
@@ -144,7 +144,7 @@ export interface ReplicaStep extends MessageStep {
   /** The writes that this step removed from the log. */
   readonly rolledBack: readonly ItemVersion[];
   readonly isLeader: boolean;
-  readonly becameLeader: boolean;
+  readonly hasBecomeLeader: boolean;
   /** True if the message has to wait, because the replica is paused or busy. */
   readonly isQueued: boolean;
   /** Why a follower refused the leader's entries. */

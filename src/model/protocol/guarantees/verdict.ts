@@ -102,7 +102,7 @@ export interface Verdict {
   /** Replicas that had any of the lost writes when these were lost; undefined for all other properties. */
   readonly heldBy?: readonly ReplicaId[] | undefined;
   /** The write quorum under which the last lost write was acknowledged; undefined without a loss. */
-  readonly needed?: number | undefined;
+  readonly requiredAcks?: number | undefined;
 }
 
 /** The name under which each guarantee is found in textbooks. */

@@ -10,7 +10,7 @@ import type { ReplicaStatus } from "../replication/step.ts";
 
 /** Another branch reuses flight ids, so the id alone does not identify a message. */
 export interface MessageIdentity {
-  readonly flight: number;
+  readonly messageId: number;
   readonly from: Address;
   readonly to: Address;
   readonly sentAt: Micros;
@@ -79,5 +79,5 @@ export interface Inspection {
   readonly assignment: Assignment | undefined;
   readonly message: MessageContents | undefined;
   /** Undefined once the run has forgotten the message. Only a chronicle can tell its fate then. */
-  readonly fate: MessageFate | undefined;
+  readonly outcome: MessageFate | undefined;
 }

@@ -31,7 +31,7 @@ export interface ConflictQuestion {
   /** Id of the item whose outcomes are wanted; without a conflict of that item, the model chooses one. */
   readonly id?: string | undefined;
   /** Id of the item that is preferred if the rules differ equally for several items. */
-  readonly told?: string | undefined;
+  readonly preferredId?: string | undefined;
   /** The user's last search query, so that its result under each rule can be shown too. */
   readonly query?: Float32Array | undefined;
 }
@@ -40,7 +40,7 @@ export interface Conflicts {
   /** All items with conflicting versions; the user's come first, then those whose texts differ most. */
   readonly items: readonly { readonly id: string; readonly title: string }[];
   /** The item to show in detail, with its outcome under each rule; undefined if there is no conflict. */
-  readonly shown: ItemConflict | undefined;
+  readonly selected: ItemConflict | undefined;
 }
 
 export interface FoundItem {
@@ -48,7 +48,7 @@ export interface FoundItem {
   readonly payload: ItemPayload;
   readonly version: Version;
   /** True if the query and the item use different embedding models, so that the match is accidental. */
-  readonly isByChance: boolean;
+  readonly isCrossModelMatch: boolean;
 }
 
 export interface ItemConflict {
@@ -64,13 +64,13 @@ export interface ItemConflict {
 export interface RuleOutcome {
   readonly rule: ConflictRule;
   /** The versions of the item that replicas show; empty if a delete wins. */
-  readonly shown: readonly Item[];
+  readonly visibleItems: readonly Item[];
   /** True if the resulting vector is a mean of the conflicting vectors. */
   readonly isMixed: boolean;
   /** For each of the conflicting texts, the answer to a search for that text; the nearest item first. */
   readonly answers: readonly (readonly FoundItem[])[];
   /** The result of the user's last search, if there was one. */
-  readonly own: readonly FoundItem[] | undefined;
+  readonly userResult: readonly FoundItem[] | undefined;
 }
 
 /** Counts the versions that differ in their vector or their price. Deletes do not count. */

@@ -22,20 +22,21 @@ export interface StampedWrite {
 
 /** The embedding model of a search, and the number of the replica's `items` that the other model has embedded. */
 export interface EmbeddingModelMix {
-  readonly asked: 1 | 2;
-  readonly others: number;
+  readonly queryModel: 1 | 2;
+  readonly otherModelCount: number;
   readonly items: number;
 }
 
 /**
  * What is recorded about one event to explain a lost write or a wrong answer later: the item versions that changed on
- * the replica, the write that it accepted as coordinator (`took`), and the embedding models of a search (`models`).
+ * the replica, the write that it accepted as coordinator (`stampedWrite`), and the embedding models of a search
+ * (`models`).
  */
 export interface LeaderlessEffects {
   /** The cluster's settings at the time of the event. */
   readonly cluster: ClusterConfig;
   readonly changed: readonly VersionChange[];
-  readonly took?: StampedWrite | undefined;
+  readonly stampedWrite?: StampedWrite | undefined;
   readonly models?: EmbeddingModelMix | undefined;
 }
 
@@ -44,13 +45,13 @@ export type Remedy =
   /** All clocks show the true time. */
   | { readonly kind: "rightClocks" }
   /** The setting `askBeforeWriting`; if `overlap` is true, it helps only if W + R is also above N. */
-  | { readonly kind: "askBeforeWriting"; readonly overlap: boolean }
+  | { readonly kind: "askBeforeWriting"; readonly quorumsOverlap: boolean }
   /** W + R above the number of replicas that count: every read then reaches a replica that has the write. */
   | { readonly kind: "overlap"; readonly replicas: number }
   /** The setting `readRepair: "blocking"`. If `replicas` is given, it helps only if W + R is also above that number. */
   | { readonly kind: "blockingRepair"; readonly replicas: number | undefined }
-  /** Raising W to `copies`. */
-  | { readonly kind: "moreCopies"; readonly copies: number }
+  /** Raising W to `writeQuorum`. */
+  | { readonly kind: "moreCopies"; readonly writeQuorum: number }
   /** A longer `tombstoneGrace`, so that deletes are remembered for longer than a replica is away. */
   | { readonly kind: "longerMemory" };
 
@@ -67,26 +68,26 @@ export type LeaderlessClaim =
   | {
       readonly kind: "stamped";
       readonly which: "older" | "newer";
-      readonly who: ReplicaId;
+      readonly actor: ReplicaId;
       readonly takenAt: Micros;
       readonly stamp: Micros;
       readonly clockAhead: Micros;
     }
-  /** The replicas `who` had the write on disk when it was acknowledged; W was `needed`. */
-  | { readonly kind: "copied"; readonly who: readonly ReplicaId[]; readonly needed: number }
-  /** The disk of the replica `who` had the write and has lost it. */
-  | { readonly kind: "diskLost"; readonly who: ReplicaId; readonly how: "wiped" | "crashed" | "damaged" }
-  /** The answers of the replicas `who` came first and so determined the result. */
+  /** The replicas `actor` had the write on disk when it was acknowledged; W was `needed`. */
+  | { readonly kind: "copied"; readonly actor: readonly ReplicaId[]; readonly needed: number }
+  /** The disk of the replica `actor` had the write and has lost it. */
+  | { readonly kind: "diskLost"; readonly actor: ReplicaId; readonly cause: "wiped" | "crashed" | "damaged" }
+  /** The answers of the replicas `actor` came first and so determined the result. */
   | {
       readonly kind: "counted";
-      readonly who: readonly ReplicaId[];
+      readonly actor: readonly ReplicaId[];
       readonly question: "get" | "search";
     }
   /** None of the replicas that answered had the write that the answer should have included. */
   | {
       readonly kind: "missedBy";
       readonly id: string;
-      readonly who: readonly ReplicaId[];
+      readonly actor: readonly ReplicaId[];
       /** Replicas that had the write when the answer was sent. */
       readonly holders: readonly ReplicaId[];
       /** True if the client had read the write before. */
@@ -96,10 +97,10 @@ export type LeaderlessClaim =
   | { readonly kind: "unconfirmed" }
   /** Embeddings of two models were compared, so some items are at a meaningless place in the answer. */
   | { readonly kind: "modelsMixed"; readonly models: EmbeddingModelMix }
-  /** The replica `who` lacks a write that other replicas have. */
-  | { readonly kind: "lacked"; readonly who: ReplicaId; readonly id: string }
-  /** The replica `who` holds the write as an undelivered hint for `to`. */
-  | { readonly kind: "keptFor"; readonly who: ReplicaId; readonly to: ReplicaId }
+  /** The replica `actor` lacks a write that other replicas have. */
+  | { readonly kind: "lacked"; readonly actor: ReplicaId; readonly id: string }
+  /** The replica `actor` holds the write as an undelivered hint for `to`. */
+  | { readonly kind: "keptFor"; readonly actor: ReplicaId; readonly to: ReplicaId }
   /**
    * A deleted item was resurrected: one replica still had it after the tombstones on the other replicas had expired.
    */
@@ -107,6 +108,6 @@ export type LeaderlessClaim =
       readonly kind: "cameBack";
       readonly id: string;
       readonly from: Address;
-      readonly remembered: Micros;
+      readonly tombstoneGrace: Micros;
     }
   | { readonly kind: "remedies"; readonly remedies: readonly Remedy[] };

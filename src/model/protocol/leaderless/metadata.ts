@@ -28,8 +28,8 @@ export interface MetadataFacts {
   readonly excluded: readonly ReplicaId[];
   /** During an election: the replicas that will reach the successor. */
   readonly connectedAfterElection?: readonly ReplicaId[] | undefined;
-  /** There can be a leader only while `needed` of the replicas `among` run and are connected. */
-  readonly majority: { readonly among: readonly ReplicaId[]; readonly needed: number };
+  /** There can be a leader only while `needed` of the replicas `electorate` run and are connected. */
+  readonly majority: { readonly electorate: readonly ReplicaId[]; readonly needed: number };
 }
 
 export interface MetadataFrame extends MetadataFacts {

@@ -36,7 +36,7 @@ export interface GoalReading {
   readonly at: Micros;
   readonly values: readonly (number | undefined)[];
   /** Why a property of the goal could not be checked, if one could not. */
-  readonly unchecked?: string | undefined;
+  readonly uncheckedReason?: string | undefined;
 }
 
 export interface PuzzleOutcome {
@@ -44,10 +44,10 @@ export interface PuzzleOutcome {
   readonly readings: readonly GoalReading[];
   readonly moves: number;
   /** Describes the rule that the moves violate, if any. */
-  readonly foul: string | undefined;
+  readonly ruleViolation: string | undefined;
   readonly isSolved: boolean;
   /** The extra time within which an overload puzzle's missed goal is reached; undefined if waiting does not help. */
-  readonly lateBy?: Micros | undefined;
+  readonly extraTimeNeeded?: Micros | undefined;
 }
 
 /** Judges a run of a puzzle. Its commands that are not marked as script are the moves. */

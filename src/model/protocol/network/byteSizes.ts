@@ -71,14 +71,14 @@ function bytesOfSnapshot({ items }: Snapshot): number {
 }
 
 /** Size in bytes of everything on a replica's disk. Deletes and hints count too, in a leaderless cluster. */
-export function bytesOfDisk({ snapshot, entries, peerDisk }: Disk): number {
+export function bytesOfDisk({ snapshot, entries, leaderlessDisk }: Disk): number {
   const log = entries.reduce((sum, { operation }) => sum + bytesOfOperation(operation), bytesOfSnapshot(snapshot));
-  if (peerDisk === undefined) return log;
-  const versions = [...peerDisk.versions.values()].reduce(
+  if (leaderlessDisk === undefined) return log;
+  const versions = [...leaderlessDisk.versions.values()].reduce(
     (sum, itemVersions) => sum + bytesOfVersions(itemVersions),
     0,
   );
-  return log + versions + bytesOfVersions(peerDisk.hints.map(({ stored }) => stored));
+  return log + versions + bytesOfVersions(leaderlessDisk.hints.map(({ stored }) => stored));
 }
 
 /** Number of bytes that have to be sent to another machine so that a copy of the disk there gets this change too. */

@@ -1,7 +1,7 @@
 /** Distributions of latency as data, with their limits and means. `src/model/network` draws latencies from them. */
 import { assertNever } from "../../../base/assert.ts";
 import { ln, pow } from "../../../base/deterministicMath.ts";
-import { earlier, later, type Micros, micros, NEVER, ZERO } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, minTime, NEVER, ZERO } from "../../../base/units.ts";
 
 /** The distribution of the time that a message takes one way, before the network's `minimumLatency` applies. */
 export type LatencyModel =
@@ -30,9 +30,9 @@ export function shortestLatency(model: LatencyModel): Micros {
     case "pareto":
       return model.scale;
     case "mixture":
-      return model.parts.reduce((min, part) => earlier(min, shortestLatency(part.model)), NEVER);
+      return model.parts.reduce((min, part) => minTime(min, shortestLatency(part.model)), NEVER);
     case "samples":
-      return model.values.reduce(earlier, NEVER);
+      return model.values.reduce(minTime, NEVER);
     default:
       return assertNever(model);
   }
@@ -52,9 +52,9 @@ export function longestLatency(model: LatencyModel): Micros {
     case "pareto":
       return micros(Math.min(NEVER / 2, model.scale * pow(1_000, 1 / model.shape)));
     case "mixture":
-      return model.parts.reduce((max, part) => later(max, longestLatency(part.model)), ZERO);
+      return model.parts.reduce((max, part) => maxTime(max, longestLatency(part.model)), ZERO);
     case "samples":
-      return model.values.reduce(later, ZERO);
+      return model.values.reduce(maxTime, ZERO);
     default:
       return assertNever(model);
   }

@@ -1,5 +1,5 @@
 /** How long a cluster takes to replace a leader that has fallen silent. */
-import { after, later, type Micros, micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, ZERO } from "../../../base/units.ts";
 import type { ClusterConfig } from "../config/config.ts";
 import {
   electionTimeoutOf,
@@ -27,8 +27,8 @@ export function findFailoverTime(cluster: ClusterConfig): Micros | undefined {
   const { controller, predecessorTimeout = ZERO } = cluster;
   if (controller !== undefined) return findControllerFailoverTime(controller);
   const metadata = metadataOf(cluster);
-  if (metadata !== undefined) return after(metadata.leaderTimeout, metadata.electionTime);
+  if (metadata !== undefined) return addTime(metadata.leaderTimeout, metadata.electionTime);
   const timeout = electionTimeoutOf(cluster)?.max;
   if (timeout === undefined || !waitsForPredecessor(cluster)) return timeout;
-  return later(after(timeout, predecessorTimeout), fetchTimeoutOf(cluster));
+  return maxTime(addTime(timeout, predecessorTimeout), fetchTimeoutOf(cluster));
 }

@@ -61,7 +61,7 @@ export interface Disk {
   /** The index up to which the log must be replaced before the replica serves or votes, after damage was found. */
   quarantinedUntil: LogIndex | undefined;
   /** The last configuration known to be committed. Used only if configurations take effect on commit. */
-  settled?: Version | undefined;
+  committedConfiguration?: Version | undefined;
   /**
    * The commit index up to which a restarted replica replays its log. As in etcd, saving it costs no sync of its own.
    * Undefined in legacy runs.
@@ -72,7 +72,7 @@ export interface Disk {
   /** Changes that may not be synced yet, the oldest first; a crash undoes them. Undefined if a sync takes no time. */
   unsynced?: UnsyncedChange[] | undefined;
   /** The versions of a leaderless replica, in place of the log; the snapshot is then the initial dataset. */
-  peerDisk?: LeaderlessDisk | undefined;
+  leaderlessDisk?: LeaderlessDisk | undefined;
 }
 
 /** The mutable part of a leaderless replica's disk: item versions and hints. */
@@ -105,8 +105,8 @@ export type LeaderlessDiskPart =
 interface UnsyncedChange {
   readonly syncEndsAt: Micros;
   readonly before: Omit<Disk, "entries" | "unsynced">;
-  /** The log before the change consisted of the first `kept` entries of the log after it, then `removed`. */
-  readonly kept: number;
+  /** The log before the change consisted of the first `keptCount` entries of the log after it, then `removed`. */
+  readonly keptCount: number;
   readonly removed: readonly Entry[];
 }
 

@@ -29,9 +29,9 @@ import { allMembersOf, initialMembers, type Members, voterSetsOf } from "../memb
 
 type Replicas = readonly ReplicaId[];
 
-/** At least `needed` of the replicas in `among`. */
+/** At least `needed` of the replicas in `electorate`. */
 export interface Threshold {
-  readonly among: Replicas;
+  readonly electorate: Replicas;
   readonly needed: number;
 }
 
@@ -39,7 +39,7 @@ export interface Threshold {
 export type Quorum = readonly Threshold[];
 
 export interface QuorumTally extends Threshold {
-  readonly reached: number;
+  readonly count: number;
 }
 
 function countAmong(electorate: Replicas, replicas: Replicas): number {
@@ -49,14 +49,14 @@ function countAmong(electorate: Replicas, replicas: Replicas): number {
 }
 
 export function meetsQuorum(quorum: Quorum, replicas: Replicas): boolean {
-  return quorum.every(({ among, needed }) => countAmong(among, replicas) >= needed);
+  return quorum.every(({ electorate, needed }) => countAmong(electorate, replicas) >= needed);
 }
 
 /** The threshold for which `replicas` have the least to spare. It gives the numbers for a sentence such as "2 of 3". */
 export function tallyQuorum(quorum: Quorum, replicas: Replicas): QuorumTally {
-  const tallies = quorum.map((threshold) => ({ ...threshold, reached: countAmong(threshold.among, replicas) }));
-  const [weakest] = tallies.sort((a, b) => a.reached - a.needed - (b.reached - b.needed));
-  return weakest ?? { among: [], needed: 0, reached: 0 };
+  const tallies = quorum.map((threshold) => ({ ...threshold, count: countAmong(threshold.electorate, replicas) }));
+  const [weakest] = tallies.sort((a, b) => a.count - a.needed - (b.count - b.needed));
+  return weakest ?? { electorate: [], needed: 0, count: 0 };
 }
 
 /** The parts of a leader's state that change what a write waits for. */
@@ -124,7 +124,7 @@ export function mayDropAllFollowers(config: ClusterConfig): boolean {
 
 /** A majority of the voters and, during joint consensus, also of the previous voters. */
 export function majorityQuorumOf(members: Members): Quorum {
-  return voterSetsOf(members).map((electorate) => ({ among: electorate, needed: majorityOf(electorate.length) }));
+  return voterSetsOf(members).map((electorate) => ({ electorate, needed: majorityOf(electorate.length) }));
 }
 
 /** False if the read policy needs the leader itself, or contact with the leader, and `replica` cannot provide that. */
@@ -146,7 +146,7 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
       isDegraded ??
       (mayDegrade(config) && voterSets.some((voters) => countAmong(voters, writableReplicas) < voters.length));
     const quorum = voterSets.map((electorate) => ({
-      among: electorate,
+      electorate,
       needed: isAlone ? 1 : replicasToAcknowledge(config, electorate.length),
     }));
     return isChanging ? [...quorum, ...majority] : quorum;
@@ -164,7 +164,7 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
         return config.rules.readConfirmation ? majority : [];
       case "quorum":
         return voterSets.map((electorate) => ({
-          among: electorate,
+          electorate,
           needed: scaleQuorum(config, config.readQuorum, electorate.length),
         }));
     }
@@ -188,8 +188,8 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
 function controllerRules(config: ClusterConfig, members: Members, { awaited, controller }: LeaderState): QuorumRules {
   const { voters } = members;
   const minimum = minimumInSync(config, voters.length);
-  const anyMinimum: Quorum = [{ among: allMembersOf(members), needed: minimum }];
-  const allOf = (electorate: Replicas): Quorum => [{ among: electorate, needed: Math.max(electorate.length, minimum) }];
+  const anyMinimum: Quorum = [{ electorate: allMembersOf(members), needed: minimum }];
+  const allOf = (electorate: Replicas): Quorum => [{ electorate, needed: Math.max(electorate.length, minimum) }];
   // An election among the controller's members only delays what these rules predict.
   const connectedIds = controller?.connectedAfterElection ?? controller?.connected;
   const isConnected = (id: ReplicaId): boolean => connectedIds?.includes(id) ?? true;
@@ -197,7 +197,7 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
     controller?.majority === undefined || meetsQuorum([controller.majority], running);
   const minFollowers = minFollowersOf(config);
   const enoughFollowers: Quorum =
-    minFollowers === 0 ? [] : [{ among: allMembersOf(members), needed: minFollowers + 1 }];
+    minFollowers === 0 ? [] : [{ electorate: allMembersOf(members), needed: minFollowers + 1 }];
   const hasStandby = allowsUncleanElection(config) || replicasToAcknowledge(config, voters.length) > 1;
   const isEligible = (id: ReplicaId): boolean => controller?.eligible.includes(id) ?? hasStandby;
   // The leader gives up on a follower that the controller declares down, unless the set would become too small.
@@ -206,8 +206,8 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
   const inSyncQuorum = (leader: ReplicaId, writableReplicas: Replicas): Quorum => {
     if (awaited !== undefined) return allOf(awaited);
     if (controller === undefined || (isConnected(leader) && hasMajority(writableReplicas)))
-      return [{ among: filterJoinable(allMembersOf(members)), needed: minimum }];
-    if (mayDropFollowers(config, voters.length)) return [{ among: controller.assignment.inSync, needed: minimum }];
+      return [{ electorate: filterJoinable(allMembersOf(members)), needed: minimum }];
+    if (mayDropFollowers(config, voters.length)) return [{ electorate: controller.assignment.inSync, needed: minimum }];
     return allOf(replicasToAcknowledge(config, voters.length) === 1 ? [leader] : controller.assignment.inSync);
   };
   const writeQuorum = (leader: ReplicaId, writableReplicas: Replicas): Quorum => [
@@ -265,10 +265,10 @@ export function leaderlessThreshold(
   const electorate = region === undefined ? voters : voters.filter((id) => region.replicas.includes(id));
   const requiredCount = scaleQuorum(config, config[size], voters.length);
   if (excludedIds === undefined || countAmong(electorate, excludedIds) === 0)
-    return { among: electorate, needed: requiredCount };
+    return { electorate, needed: requiredCount };
   const remaining = electorate.filter((id) => !excludedIds.includes(id));
   return {
-    among: remaining,
+    electorate: remaining,
     needed: Math.max(1, resizeQuorum(config, requiredCount, electorate.length, remaining.length)),
   };
 }
@@ -287,14 +287,14 @@ export function leaderlessWriteQuorum(
   const quorum = voterSetsOf(members).map((voters) =>
     leaderlessThreshold(config, coordinator, voters, "writeQuorum", excludedIds),
   );
-  return learners.length === 0 ? quorum : [...quorum, { among: learners, needed: learners.length }];
+  return learners.length === 0 ? quorum : [...quorum, { electorate: learners, needed: learners.length }];
 }
 
 /** The votes that the metadata's leader needs, as far as the options tell. */
 function metadataQuorumOf(cluster: ClusterConfig, members: Members): Quorum {
   if (cluster.metadata?.voters === undefined || cluster.shard !== undefined) return majorityQuorumOf(members);
   const electorate = listMemberMachines({ cluster }, members.voters);
-  return [{ among: electorate, needed: majorityOf(electorate.length) }];
+  return [{ electorate, needed: majorityOf(electorate.length) }];
 }
 
 function leaderlessRules(config: ClusterConfig, members: Members, { metadata, excluded }: LeaderState): QuorumRules {
@@ -325,7 +325,7 @@ function leaderlessRules(config: ClusterConfig, members: Members, { metadata, ex
     electionQuorum: () => [],
     membershipQuorum: () =>
       voterSetsOf(members).map((electorate) => ({
-        among: electorate,
+        electorate,
         needed: replicasToAcknowledge(config, electorate.length),
       })),
     canAcknowledge,

@@ -3,7 +3,7 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ItemPayload } from "../item.ts";
 
-/** States of an item on a replica, in the order of the numbers in {@link ReplicaHoldings.standings}. */
+/** States of an item on a replica, in the order of the numbers in {@link ReplicaHoldings.itemStates}. */
 export const REPLICA_ITEM_STATES = [
   "absent", // Not on this replica, and no acknowledged write says that the item exists.
   "held", // On this replica in the newest acknowledged version.
@@ -18,7 +18,10 @@ export const REPLICA_ITEM_STATES = [
 ] as const;
 export type ReplicaItemState = (typeof REPLICA_ITEM_STATES)[number];
 
-/** States of an item by its newest acknowledged write, in the order of the numbers in {@link KnownItems.truth}. */
+/**
+ * States of an item by its newest acknowledged write, in the order of the numbers in
+ * {@link KnownItems.acknowledgedStates}.
+ */
 export const ACKNOWLEDGED_ITEM_STATES = [
   "unknown", // No write of the item has been acknowledged yet.
   "true",
@@ -56,19 +59,19 @@ export interface ReplicaHoldings {
   /** False for a stopped replica: all items count as absent, since its memory is lost. */
   readonly alive: boolean;
   /** For each item, by its position: an index into {@link REPLICA_ITEM_STATES}. */
-  readonly standings: Uint8Array;
+  readonly itemStates: Uint8Array;
 }
 
 /** The state of all items by the acknowledged writes, and those items that the receiver does not have yet. */
 export interface KnownItems {
   readonly at: Micros;
   /** The cursor to send with the next request. */
-  readonly known: HoldingsCursor;
+  readonly cursor: HoldingsCursor;
   /** Number of all items, with those that the receiver has already. */
   readonly size: number;
-  readonly news: ItemUpdates;
+  readonly updates: ItemUpdates;
   /** For each item, by its position: an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
-  readonly truth: Uint8Array;
+  readonly acknowledgedStates: Uint8Array;
 }
 
 export interface Holdings extends KnownItems {
@@ -83,7 +86,7 @@ export interface ShardedItems extends KnownItems {
 
 /** The buffers of `items` that can be transferred to another thread instead of being copied. */
 export function transferablesOf(items: Holdings | ShardedItems): ArrayBufferLike[] {
-  const { news, truth } = items;
-  const columns = "shards" in items ? [items.shards] : items.replicas.map(({ standings }) => standings);
-  return [news.positions, news.embeddings, truth, ...columns].map(({ buffer }) => buffer);
+  const { updates, acknowledgedStates } = items;
+  const columns = "shards" in items ? [items.shards] : items.replicas.map(({ itemStates }) => itemStates);
+  return [updates.positions, updates.embeddings, acknowledgedStates, ...columns].map(({ buffer }) => buffer);
 }

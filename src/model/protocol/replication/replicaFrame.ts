@@ -10,7 +10,7 @@ export interface LogCell {
   /** The term of the replica's entry at this log index; 0 without an entry. */
   readonly term: Term;
   /** True for an acknowledged write that the leader with the highest term does not have. */
-  readonly doomed: boolean;
+  readonly isDoomed: boolean;
   /** Number of voters that the entry names, if it is a configuration. */
   readonly voters?: number;
 }
@@ -24,11 +24,11 @@ export interface TermRange {
 
 export interface ReplicaFrame {
   /** True if the entry that added this replica was rolled back, so that it left without anybody removing it. */
-  readonly joinUndone?: boolean;
+  readonly wasJoinUndone?: boolean;
   readonly replicaId: ReplicaId;
   readonly alive: boolean;
   /** True while the replica is down and its machine refuses requests, so that clients go elsewhere at once. */
-  readonly refuses?: boolean;
+  readonly refusesConnections?: boolean;
   /** The replica's membership status; undefined before the first operator request, when all replicas are voters. */
   readonly membership?: Membership;
   /** The replica's status; for a stopped replica, the last status that it had. */
@@ -37,7 +37,7 @@ export interface ReplicaFrame {
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
   /** The squares in the picture of the replica's log, one for each index in {@link Frame.stripIndices}. */
-  readonly strip: readonly LogCell[];
+  readonly logCells: readonly LogCell[];
   /** The newest terms in the log, oldest first. Entries in the snapshot are left out. */
   readonly termRanges: readonly TermRange[];
   /** The entries that the replica's last truncation deleted, until its snapshot passes them. */
@@ -58,7 +58,7 @@ export interface ReplicaFrame {
   /** Faults of the replica's disk, whether the replica knows of them or not. */
   readonly disk: DiskFrame;
   /** Data that exists only in a leaderless cluster; undefined in other clusters. */
-  readonly peer?: LeaderlessFrame | undefined;
+  readonly leaderless?: LeaderlessFrame | undefined;
 }
 
 /** The status of a recently written item on one replica. A conflict takes precedence over the other states. */
@@ -72,19 +72,19 @@ export type ItemStatus =
 /** Data about a replica that exists only in a leaderless cluster. */
 export interface LeaderlessFrame {
   /** Number of items of which another disk has a newer version. */
-  readonly lacks: number;
+  readonly staleItemCount: number;
   /** True for each range of item hashes in which the replica lacks no item's newest version. */
   readonly ranges: readonly boolean[];
   /** The number of hints on this replica, by recipient. */
   readonly hints: readonly { readonly to: ReplicaId; readonly count: number }[];
-  /** State of each item in {@link Frame.written} on this replica. */
-  readonly standings: readonly ItemStatus[];
+  /** State of each item in {@link Frame.recentWrites} on this replica. */
+  readonly itemStatuses: readonly ItemStatus[];
 }
 
 /** Faults of a disk that have no effect until a crash or a restart. */
 export interface DiskFrame {
   /** True while the disk reports "synced" before the data is safe. */
-  readonly lies: boolean;
+  readonly isLying: boolean;
   /** True if a record is damaged and no restart has found that yet. */
-  readonly damaged: boolean;
+  readonly isDamaged: boolean;
 }

@@ -20,7 +20,7 @@ export interface StepRecord {
   readonly timer: TimerKind | undefined;
   readonly effects: readonly Effect[];
   /** The replica's public state after the event, for the verdicts. */
-  readonly shown: ObservedState;
+  readonly observed: ObservedState;
 }
 
 /** The part of a replica's state that the safety properties are about, apart from the log, which is on the disk. */
@@ -34,14 +34,14 @@ export interface CheckedState {
 /** The state that is checked for the safety properties, and the delay of a replica that has too much work. */
 export interface ObservedState extends CheckedState {
   /** Time that the next input has to wait because the replica is busy. */
-  readonly lateBy: Micros;
+  readonly queueDelay: Micros;
 }
 
 export interface WorkOutcome {
   /** The processed events, in order. */
   readonly records: readonly StepRecord[];
   /** Number of inputs that were processed, from the first on. */
-  readonly taken: number;
+  readonly inputCount: number;
   readonly status: ReplicaStatus;
   /** True if the next search would take long, because the index lacks many items; not part of the run. */
   readonly needsIndex?: boolean | undefined;

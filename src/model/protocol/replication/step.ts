@@ -52,29 +52,29 @@ export const HEALTHY: FaultConditions = {
 
 interface ConditionTraits {
   /** It can keep writes from committing in any type of cluster, so the checkers expect no progress. */
-  readonly impairs: boolean;
+  readonly impairsWrites: boolean;
   /** It stays with a shard's replica that moves. The replica gets the other conditions from its new machine. */
   readonly staysWithReplica: boolean;
 }
 
 const CONDITION_TRAITS: Readonly<Record<keyof FaultConditions, ConditionTraits>> = {
-  paused: { impairs: true, staysWithReplica: false },
-  slowFactor: { impairs: true, staysWithReplica: false },
-  refusesWrites: { impairs: true, staysWithReplica: true },
-  clockOffset: { impairs: false, staysWithReplica: false },
-  clockDrift: { impairs: false, staysWithReplica: false },
-  clockSince: { impairs: false, staysWithReplica: false },
-  extraDiskSync: { impairs: false, staysWithReplica: false },
-  distance: { impairs: true, staysWithReplica: false },
-  lacksMetadata: { impairs: false, staysWithReplica: false },
-  isStarting: { impairs: false, staysWithReplica: false },
-  excluded: { impairs: false, staysWithReplica: false },
+  paused: { impairsWrites: true, staysWithReplica: false },
+  slowFactor: { impairsWrites: true, staysWithReplica: false },
+  refusesWrites: { impairsWrites: true, staysWithReplica: true },
+  clockOffset: { impairsWrites: false, staysWithReplica: false },
+  clockDrift: { impairsWrites: false, staysWithReplica: false },
+  clockSince: { impairsWrites: false, staysWithReplica: false },
+  extraDiskSync: { impairsWrites: false, staysWithReplica: false },
+  distance: { impairsWrites: true, staysWithReplica: false },
+  lacksMetadata: { impairsWrites: false, staysWithReplica: false },
+  isStarting: { impairsWrites: false, staysWithReplica: false },
+  excluded: { impairsWrites: false, staysWithReplica: false },
 };
 
 const CONDITION_NAMES = Object.keys(CONDITION_TRAITS).filter(
   (name): name is keyof FaultConditions => name in CONDITION_TRAITS,
 );
-const IMPAIRING_CONDITIONS = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].impairs);
+const IMPAIRING_CONDITIONS = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].impairsWrites);
 
 export function isImpaired(conditions: FaultConditions): boolean {
   return IMPAIRING_CONDITIONS.some((name) => conditions[name] !== HEALTHY[name]);
@@ -195,7 +195,7 @@ export interface ReplicaStatus {
   readonly inboxDepth: number;
   readonly conditions: FaultConditions;
   /** True after damage was found at the start: the replica neither serves nor votes until its log is replaced. */
-  readonly quarantined: boolean;
+  readonly isQuarantined: boolean;
   /** True while a replica that started empty redirects reads to the leader. */
   readonly needsCatchUp?: boolean;
   /** The follower to which the leader is handing over; the leader takes no writes meanwhile. */
@@ -207,9 +207,9 @@ export interface ReplicaStatus {
   readonly members?: Members;
   /**
    * Leaderless only: streaming progress for the membership change `change`. `from` lists the sources that are fully
-   * stored, and `share` is the progress of the most advanced stream.
+   * stored, and `fractionDone` is the progress of the most advanced stream.
    */
-  readonly fetched?: { readonly change: LogIndex; readonly from: readonly ReplicaId[]; readonly share: number };
+  readonly fetched?: { readonly change: LogIndex; readonly from: readonly ReplicaId[]; readonly fractionDone: number };
   /** Time at which the replica's next timer fires; {@link NEVER} if none is set. */
   readonly nextTimerAt: Micros;
   /** Time until which the replica answers bounded reads if it hears nothing more; -NEVER if it never could. */

@@ -8,7 +8,7 @@ import type { RequestId } from "../replication/log.ts";
 /** The operation that a client has open, or the last operation that it has finished. */
 export interface OperationFrame {
   readonly requestId: RequestId;
-  readonly what: "put" | "delete" | "get" | "search";
+  readonly operation: "put" | "delete" | "get" | "search";
   readonly target: ReplicaId;
   readonly id: string;
   readonly askedAt: Micros;
@@ -23,20 +23,23 @@ export interface MissedWrite {
   readonly deleted: boolean;
   /** Time from the acknowledgement of the write to this answer. */
   readonly age: Micros;
-  readonly by: ReplicaId;
+  readonly answeredBy: ReplicaId;
   /** True if the answering replica had not applied the write, or had not made it searchable. */
-  readonly behind: boolean;
+  readonly wasReplicaBehind: boolean;
   /** True if the replica had applied the write, but had not refreshed since. */
   readonly isUnsearchable?: true;
   /** True if the answer showed an older write instead: because of a wrong clock, that write had the later stamp. */
-  readonly outstamped: boolean;
+  readonly wasOutstamped: boolean;
 }
 
 export interface ClientFrame {
   readonly clientId: ClientId;
   /** The replica that the client is near; the page draws it there. */
-  readonly home: ReplicaId;
-  /** The name of the client's region. The client stays there, even if its replica leaves and `home` lies elsewhere. */
+  readonly homeReplica: ReplicaId;
+  /**
+   * The name of the client's region. The client stays there, even if its replica leaves and `homeReplica` lies
+   * elsewhere.
+   */
   readonly region?: string;
   /** The replica that the client believes to be the leader. */
   readonly believedLeader: ReplicaId;
@@ -48,9 +51,9 @@ export interface ClientFrame {
   readonly lastWrite: Version;
   /** The newest log position that the client has read. Present only under the monotonic read policy. */
   readonly newestRead?: Version;
-  readonly open: number;
+  readonly openRequestCount: number;
   readonly last: OperationFrame | undefined;
   /** The client's newest write that is still open. A read may have been answered since. */
   readonly openWrite: OperationFrame | undefined;
-  readonly missed: MissedWrite | undefined;
+  readonly missedWrite: MissedWrite | undefined;
 }

@@ -16,7 +16,7 @@ export interface Receipt {
   /** The version that the write gave the item, once a replica has the write on disk. */
   readonly version: Version | undefined;
   /** Replicas that have the write on disk now. */
-  readonly copies: readonly ReplicaId[];
+  readonly storedOn: readonly ReplicaId[];
   /** Replicas that had the write and removed it from their log. */
   readonly rolledBack: readonly ReplicaId[];
   readonly latency: Micros | undefined;
@@ -31,12 +31,12 @@ export interface Receipt {
  * running replicas, of which only leaders have `awaited`.
  */
 export function listAwaitedReplicas(
-  { outcome, copies }: Receipt,
+  { outcome, storedOn }: Receipt,
   running: readonly { readonly replicaId: ReplicaId; readonly awaited?: readonly ReplicaId[] | undefined }[],
 ): readonly ReplicaId[] {
   if (outcome !== "pending" && outcome !== "unknown") return [];
-  const awaitedIds = running.flatMap(({ replicaId, awaited = [] }) => (copies.includes(replicaId) ? awaited : []));
-  return [...new Set(awaitedIds)].filter((id) => !copies.includes(id));
+  const awaitedIds = running.flatMap(({ replicaId, awaited = [] }) => (storedOn.includes(replicaId) ? awaited : []));
+  return [...new Set(awaitedIds)].filter((id) => !storedOn.includes(id));
 }
 
 /** One item in the answer to a client's search, with its fault if it has one. */
@@ -48,7 +48,7 @@ export interface UserSearchHit {
   /** The version that the replica returned, or the true one of a missing item. Undefined if no disk still had it. */
   readonly item?: Item | undefined;
   /** The newest acknowledged content of an outdated item, when the answer arrived. */
-  readonly now?: ItemPayload | undefined;
+  readonly latestPayload?: ItemPayload | undefined;
   readonly fault: "missing" | "skipped" | "outdated" | "ghost" | "unconfirmed" | undefined;
   /** True if the answer should have included a write that was already lost. */
   readonly isLost?: true;
@@ -62,7 +62,7 @@ export interface UserSearch {
   readonly clientId: ClientId;
   readonly k: number;
   readonly policy: ReadPolicy;
-  /** The kind of the cluster. Without a leader, `wanted` answers are merged whatever the read policy is. */
+  /** The kind of the cluster. Without a leader, `quorumSize` answers are merged whatever the read policy is. */
   readonly kind: ClusterKind;
   readonly askedAt: Micros;
   readonly outcome: "pending" | "answered" | "empty" | "unanswered" | "skipped";
@@ -77,7 +77,7 @@ export interface UserSearch {
     readonly applied: Version | undefined;
   }[];
   /** Number of replicas that have to take part in the search. */
-  readonly wanted: number;
+  readonly quorumSize: number;
   /** The write that a quorum search waited for, since no replica had applied it yet; undefined without a wait. */
   readonly waitedFor: Version | undefined;
   readonly answeredBy: ReplicaId | undefined;

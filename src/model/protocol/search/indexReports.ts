@@ -12,8 +12,8 @@ export interface IndexProgress {
 /** The size of one replica's index. */
 export interface IndexSize {
   /** The number of live and dead nodes. A dead node holds a replaced or deleted item, and searches only traverse it. */
-  readonly living: number;
-  readonly dead: number;
+  readonly liveNodes: number;
+  readonly deadNodes: number;
   /** Number of nodes in each layer, the lowest first. */
   readonly layers: readonly number[];
 }
@@ -43,7 +43,7 @@ export interface IndexReport {
   readonly replicas: readonly ReplicaIndexReport[];
   /** The largest group of replicas with identical items, and the queries that they answer differently. */
   readonly converged:
-    | { readonly replicas: readonly ReplicaId[]; readonly differing: readonly DivergentQuery[] }
+    | { readonly replicas: readonly ReplicaId[]; readonly differingQueries: readonly DivergentQuery[] }
     | undefined;
 }
 
@@ -82,7 +82,7 @@ export interface SearchPath {
   /** Steps in order, from the entry point in the highest layer. */
   readonly steps: readonly PathStep[];
   /** The number of nodes whose distance to the query was computed. */
-  readonly looked: number;
+  readonly scoredCount: number;
   /** Ids of the items found, the nearest first. */
-  readonly found: readonly string[];
+  readonly foundIds: readonly string[];
 }

@@ -30,11 +30,11 @@ export interface ResultVectors {
   readonly query: Float32Array;
   /** The item's shard, within which all ranks count. An unsharded cluster is shard 0. */
   readonly shard: number;
-  readonly asked: ScoredVector;
+  readonly queryVector: ScoredVector;
   /** The latest acknowledged version, embedded by the query's model; undefined if there is none. */
   readonly latest: RankedVector | undefined;
   /** What the searches of each running replica see of the item. */
-  readonly copies: readonly { readonly replicaId: ReplicaId; readonly held: RankedVector | undefined }[];
+  readonly copies: readonly { readonly replicaId: ReplicaId; readonly vector: RankedVector | undefined }[];
   /** Of the items that are less similar than the result, the item whose similarity is nearest to zero. */
   readonly contrast: ScoredVector | undefined;
 }

@@ -26,7 +26,7 @@ export interface ReplicaAnswer {
   /** Ids of true or found items whose newest acknowledged write this replica has applied, but not yet refreshed. */
   readonly unsearchable?: readonly string[];
   /** The lag of this replica; undefined if it has applied everything. */
-  readonly behind?: ReplicaLag;
+  readonly lag?: ReplicaLag;
 }
 
 /** The lag of a replica behind the leader's log or, in a leaderless cluster, behind all disks together. */
@@ -44,15 +44,15 @@ export interface ReplicaLag {
 export interface SearchComparison {
   readonly at: Micros;
   readonly k: number;
-  readonly truth: readonly JudgedNeighbour[];
+  readonly trueNearest: readonly JudgedNeighbour[];
   readonly answers: readonly ReplicaAnswer[];
-  /** The newest acknowledged state of every item in `truth` and in the answers. */
-  readonly standing: readonly {
+  /** The newest acknowledged state of every item in `trueNearest` and in the answers. */
+  readonly latestItems: readonly {
     readonly id: string;
     readonly version: Version;
     readonly deleted: boolean;
-    readonly lost: boolean;
-    /** True if the write awaits its rollback, after which it is `lost`. */
+    readonly isLost: boolean;
+    /** True if the write awaits its rollback, after which it is `isLost`. */
     readonly atRisk?: boolean;
     /** The item's content in this version; undefined for a deleted item. */
     readonly payload?: ItemPayload;
@@ -64,7 +64,7 @@ export type ReplicaPair = readonly [ReplicaId, ReplicaId];
 /** One search on two replicas. Its answers and paths are from the same moment. */
 export interface PairedSearch {
   /** The position of the query among those that were offered. */
-  readonly chosen: number;
+  readonly queryIndex: number;
   /** The query as the replicas receive it: of unit length, and embedded by the model in use. */
   readonly query: Float32Array;
   readonly comparison: SearchComparison;

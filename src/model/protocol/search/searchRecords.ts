@@ -5,7 +5,7 @@ import type { Micros } from "../../../base/units.ts";
 export const INITIAL_VERSION = "initial";
 
 export interface WriteRecord {
-  readonly deletes: boolean;
+  readonly isDelete: boolean;
   readonly sentAt: Micros;
   /** Null if the client never learned that the write succeeded. */
   readonly acknowledgedAt: Micros | null;

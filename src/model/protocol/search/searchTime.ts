@@ -1,6 +1,6 @@
 /** The virtual time that a search takes on a replica. It is known before the search, and the same in every thread. */
 import type { ReplicaId } from "../../../base/ids.ts";
-import { earlier, type Micros, micros, ZERO } from "../../../base/units.ts";
+import { type Micros, micros, minTime, ZERO } from "../../../base/units.ts";
 import type { ClusterConfig } from "../config/config.ts";
 import { usableIndexOf } from "../config/effectiveConfig.ts";
 
@@ -29,7 +29,7 @@ export function searchTime(costs: SearchCosts, id: ReplicaId, k: number, isRebui
   const index = usableIndexOf(costs, id, isRebuilding);
   if (index === undefined) return scanTime;
   const visitDuration = micros(visitTime * searchBreadth(index, k));
-  return scanTime === 0 ? visitDuration : earlier(visitDuration, scanTime);
+  return scanTime === 0 ? visitDuration : minTime(visitDuration, scanTime);
 }
 
 /** True if searches take time on some replica, whether it searches exactly or with an index. */

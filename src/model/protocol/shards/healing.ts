@@ -8,7 +8,7 @@ import type { MachineId } from "./shards.ts";
 /** A voter whose machine is down, or that the leader of its shard does not hear. */
 export interface MissingReplica {
   readonly shard: number;
-  readonly copy: ReplicaId;
+  readonly replica: ReplicaId;
   readonly machine: MachineId;
   /** When healing declares the replica lost, unless the replica responds first. */
   readonly givenUpAt: Micros;
@@ -22,12 +22,12 @@ export interface MissingReplica {
   readonly to: MachineId | undefined;
 }
 
-/** The replacement of the replica `lost` on the machine `from` by the new replica `copy` on the machine `to`. */
+/** The replacement of `lostReplica` on the machine `from` by the new replica `replica` on the machine `to`. */
 export interface Rebuild {
   readonly shard: number;
-  readonly lost: ReplicaId;
+  readonly lostReplica: ReplicaId;
   readonly from: MachineId;
-  readonly copy: ReplicaId;
+  readonly replica: ReplicaId;
   readonly to: MachineId;
   readonly begunAt: Micros;
   /**
@@ -40,7 +40,7 @@ export interface Rebuild {
 /** A progress event for a replacement replica. It counts as `rebuilt` once it is a voter. */
 export interface RebuildEvent extends Omit<Rebuild, "phase"> {
   readonly at: Micros;
-  readonly what: "begun" | "rebuilt" | "calledOff";
+  readonly stage: "begun" | "rebuilt" | "calledOff";
   /** The size of the new replica's disk. */
   readonly bytes: number;
 }
@@ -49,9 +49,9 @@ export interface RebuildEvent extends Omit<Rebuild, "phase"> {
 export interface QuorumHealth {
   readonly voters: number;
   /** The running voters that the leader reaches or, if they are no majority, that the best-connected voter reaches. */
-  readonly together: number;
+  readonly connectedVoters: number;
   /** How many connected voters are needed to keep accepting writes, whichever voter fails. */
-  readonly needed: number;
+  readonly requiredVoters: number;
   /** Set if writes cannot continue for lack of the controller or of an eligible replica, whatever the counts are. */
   readonly isBlocked?: true;
 }
@@ -67,12 +67,12 @@ export function findControllerObstacle(
 }
 
 /** The replica that leaves its shard when a replacement ends. */
-export function leavingReplicaOf({ phase, copy, lost }: Rebuild): ReplicaId {
-  return phase === "calledOff" ? copy : lost;
+export function leavingReplicaOf({ phase, replica, lostReplica }: Rebuild): ReplicaId {
+  return phase === "calledOff" ? replica : lostReplica;
 }
 
 /** True for a replica that remains in its shard after the current replacement, `rebuild`. */
-export function isStaying(replica: ReplicaId, membership: Membership, rebuild: Rebuild | undefined): boolean {
+export function remainsInShard(replica: ReplicaId, membership: Membership, rebuild: Rebuild | undefined): boolean {
   if (rebuild !== undefined && replica === leavingReplicaOf(rebuild)) return false;
-  return membership === "voter" || replica === rebuild?.copy;
+  return membership === "voter" || replica === rebuild?.replica;
 }

@@ -2,7 +2,7 @@
  * Assigns each shard's replicas to machines, given the previous placement, the leaders and which machines are
  * reachable. A machine never hosts two replicas of one shard. Spreading replicas over zones has the highest priority.
  */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { createHash, feedInteger, feedText } from "../../../base/hash.ts";
 import { replicaIds, slotOf } from "../../../base/ids.ts";
 import type { MissingReplica, Rebuild } from "./healing.ts";
@@ -24,7 +24,7 @@ export type PlacementTable = readonly ShardPlacement[];
 
 /** Throws if there is no such shard. Users' shard numbers are checked before they reach the model. */
 export function machinesOfShard(table: PlacementTable, shard: number): ShardPlacement {
-  return present(table[shard], "the machines of a shard");
+  return assertDefined(table[shard], "the machines of a shard");
 }
 
 /** The machines of each shard, without gaps for removed replicas. */
@@ -34,7 +34,7 @@ export type FullPlacementTable = readonly (readonly MachineId[])[];
 export interface PlacementRules extends ShardsConfig {
   readonly seed: number;
   /** The number of replicas per shard. */
-  readonly copies: number;
+  readonly replicaCount: number;
 }
 
 /** For each shard, the machine on which its leader is; undefined for a shard without a leader. */
@@ -87,7 +87,9 @@ function ringPreferences(rules: PlacementRules, machines: readonly MachineId[]):
     const first = points.findIndex(({ at }) => at >= from);
     const preferenceOrder = new Set<MachineId>();
     for (let step = 0; preferenceOrder.size < machines.length; step += 1) {
-      preferenceOrder.add(present(points[(Math.max(0, first) + step) % points.length], "a point on the ring").machine);
+      preferenceOrder.add(
+        assertDefined(points[(Math.max(0, first) + step) % points.length], "a point on the ring").machine,
+      );
     }
     return [...preferenceOrder];
   });
@@ -115,16 +117,16 @@ class MachineLoads {
     for (const machine of withoutEmpty(table.flat())) this.add(machine, 1);
   }
 
-  of(machine: MachineId): number {
+  loadOf(machine: MachineId): number {
     return this.#counts.get(machine) ?? 0;
   }
 
   hasRoom(machine: MachineId): boolean {
-    return this.of(machine) < this.#capacity;
+    return this.loadOf(machine) < this.#capacity;
   }
 
   add(machine: MachineId, replicaCount: number): void {
-    this.#counts.set(machine, this.of(machine) + replicaCount);
+    this.#counts.set(machine, this.loadOf(machine) + replicaCount);
   }
 }
 
@@ -136,12 +138,12 @@ function countInSameZone(rules: PlacementRules, otherMachines: readonly MachineI
 
 /** The first of `machines` with the lowest ranks. A later rank decides only where the earlier ones are equal. */
 function minByRanks(machines: readonly MachineId[], ranks: (machine: MachineId) => readonly number[]) {
-  let bestCandidate: { readonly machine: MachineId; readonly own: readonly number[] } | undefined;
+  let bestCandidate: { readonly machine: MachineId; readonly ranks: readonly number[] } | undefined;
   for (const machine of machines) {
     const machineRanks = ranks(machine);
-    const index = machineRanks.findIndex((rank, position) => rank !== bestCandidate?.own[position]);
-    if (bestCandidate === undefined || (machineRanks[index] ?? 0) < (bestCandidate.own[index] ?? 0))
-      bestCandidate = { machine, own: machineRanks };
+    const index = machineRanks.findIndex((rank, position) => rank !== bestCandidate?.ranks[position]);
+    if (bestCandidate === undefined || (machineRanks[index] ?? 0) < (bestCandidate.ranks[index] ?? 0))
+      bestCandidate = { machine, ranks: machineRanks };
   }
   return bestCandidate?.machine;
 }
@@ -162,7 +164,7 @@ function pickEligibleMachines(
     const isEligible = (machine: MachineId) =>
       previousMachines.includes(machine) || (canReach(machine, machine) && loads.hasRoom(machine));
     const chosenMachines: MachineId[] = [];
-    for (const _ of slots(rules.copies)) {
+    for (const _ of slots(rules.replicaCount)) {
       const freeMachines = preference.filter((machine) => !chosenMachines.includes(machine));
       const next = minByRanks(freeMachines, (machine) => [
         isEligible(machine) ? 0 : 1,
@@ -178,10 +180,10 @@ function pickEligibleMachines(
 /** The cluster state that rebalancing takes into account. */
 interface RebalanceContext {
   readonly machines: readonly MachineId[];
-  readonly leads: LeaderMachines;
-  readonly reaches: Reachability;
+  readonly leaderMachines: LeaderMachines;
+  readonly canReach: Reachability;
   /** The shards whose replicas must not move. */
-  readonly fixed: readonly number[];
+  readonly fixedShards: readonly number[];
 }
 
 /**
@@ -192,12 +194,12 @@ interface RebalanceContext {
 function balanceReplicas(
   rules: PlacementRules,
   table: FullPlacementTable,
-  { machines, leads, reaches, fixed }: RebalanceContext,
+  { machines, leaderMachines, canReach, fixedShards }: RebalanceContext,
 ): FullPlacementTable {
   const newTable = table.map((hosts) => [...hosts]);
   const movableShards = newTable
     .map((hosts, shard) => ({ copies: hosts, shard }))
-    .filter(({ shard }) => !fixed.includes(shard));
+    .filter(({ shard }) => !fixedShards.includes(shard));
   const loads = new MachineLoads(rules, table);
   const moveReplica = (hosts: MachineId[], from: MachineId, to: MachineId) => {
     hosts[hosts.indexOf(from)] = to;
@@ -213,44 +215,47 @@ function balanceReplicas(
   for (const { copies } of movableShards) {
     for (const removedMachine of copies.filter((machine) => !machines.includes(machine))) {
       const to = minByRanks(freeOf(copies), (machine) => [
-        reaches(removedMachine, machine) ? 0 : reaches(machine, machine) ? 1 : 2,
+        canReach(removedMachine, machine) ? 0 : canReach(machine, machine) ? 1 : 2,
         loads.hasRoom(machine) ? 0 : 1,
         zoneCrowdingChange(copies, removedMachine, machine),
-        loads.of(machine),
+        loads.loadOf(machine),
       ]);
       if (to !== undefined) moveReplica(copies, removedMachine, to);
     }
   }
   for (const { copies, shard } of rules.zones === undefined ? [] : movableShards) {
-    for (const from of copies.toSorted((a, b) => Number(leads[shard] === a) - Number(leads[shard] === b))) {
+    for (const from of copies.toSorted(
+      (a, b) => Number(leaderMachines[shard] === a) - Number(leaderMachines[shard] === b),
+    )) {
       const lessCrowdedMachines = freeOf(copies).filter(
-        (to) => zoneCrowdingChange(copies, from, to) < 0 && reaches(from, to) && loads.hasRoom(to),
+        (to) => zoneCrowdingChange(copies, from, to) < 0 && canReach(from, to) && loads.hasRoom(to),
       );
       const to = minByRanks(lessCrowdedMachines, (machine) => [
         zoneCrowdingChange(copies, from, machine),
-        loads.of(machine),
+        loads.loadOf(machine),
       ]);
       if (to !== undefined) moveReplica(copies, from, to);
     }
   }
   for (;;) {
-    const byLoad = machines.toSorted((a, b) => loads.of(a) - loads.of(b) || a - b);
-    const fullestFirst = machines.toSorted((a, b) => loads.of(b) - loads.of(a) || a - b);
+    const byLoad = machines.toSorted((a, b) => loads.loadOf(a) - loads.loadOf(b) || a - b);
+    const fullestFirst = machines.toSorted((a, b) => loads.loadOf(b) - loads.loadOf(a) || a - b);
     const movable = (from: MachineId, to: MachineId) =>
       movableShards.filter(
         ({ copies }) => copies.includes(from) && !copies.includes(to) && zoneCrowdingChange(copies, from, to) <= 0,
       );
     const isUneven = (from: MachineId, to: MachineId) =>
-      loads.of(from) - loads.of(to) >= 2 && reaches(from, to) && movable(from, to).length > 0;
+      loads.loadOf(from) - loads.loadOf(to) >= 2 && canReach(from, to) && movable(from, to).length > 0;
     const from = fullestFirst.find((machine) => byLoad.some((otherMachine) => isUneven(machine, otherMachine)));
     const to = from && byLoad.find((otherMachine) => isUneven(from, otherMachine));
     if (from === undefined || to === undefined) return newTable;
     const movePriority = (hosts: readonly MachineId[], shard: number) =>
-      (hosts.every((machine) => machine === from || reaches(machine, to)) ? 2 : 0) + (leads[shard] === from ? 0 : 1);
+      (hosts.every((machine) => machine === from || canReach(machine, to)) ? 2 : 0) +
+      (leaderMachines[shard] === from ? 0 : 1);
     const [bestMove] = movable(from, to)
-      .map(({ copies, shard }) => ({ copies, worth: movePriority(copies, shard) }))
-      .sort((a, b) => b.worth - a.worth);
-    moveReplica(present(bestMove, "a copy that can move").copies, from, to);
+      .map(({ copies, shard }) => ({ copies, priority: movePriority(copies, shard) }))
+      .sort((a, b) => b.priority - a.priority);
+    moveReplica(assertDefined(bestMove, "a copy that can move").copies, from, to);
   }
 }
 
@@ -282,9 +287,10 @@ export function computePlacement(
       previousTable?.map((hosts, shard) => withoutEmpty(assignWithFewestMoves(hosts, table[shard] ?? []))) ?? table
     );
   }
-  const table = previousTable ?? slots(rules.count).map((shard) => rotateFrom(machines, shard).slice(0, rules.copies));
+  const table =
+    previousTable ?? slots(rules.count).map((shard) => rotateFrom(machines, shard).slice(0, rules.replicaCount));
   const first = previousTable === undefined ? table.map(([machine]) => machine) : leaderMachines;
-  return balanceReplicas(rules, table, { machines, leads: first, reaches: canReach, fixed: fixedShards });
+  return balanceReplicas(rules, table, { machines, leaderMachines: first, canReach, fixedShards });
 }
 
 /** The current state of a sharded cluster's machines and replicas. */
@@ -292,12 +298,12 @@ export interface PlacementState {
   readonly machines: readonly { readonly id: MachineId; readonly isLeaving: boolean; readonly isPaused: boolean }[];
   /** The placement of the replicas that remain in their shards. */
   readonly table: PlacementTable;
-  readonly moves: readonly Pick<ReplicaMove, "shard" | "copy" | "to" | "phase">[];
+  readonly moves: readonly Pick<ReplicaMove, "shard" | "replica" | "to" | "phase">[];
   /** Replicas that will be replaced unless they respond again. `rebuilds` lists the replacements in progress. */
-  readonly missing: readonly Pick<MissingReplica, "shard" | "copy" | "machine" | "obstacle">[];
+  readonly missing: readonly Pick<MissingReplica, "shard" | "replica" | "machine" | "obstacle">[];
   readonly rebuilds: readonly Pick<Rebuild, "shard" | "from">[];
-  readonly leads: LeaderMachines;
-  readonly reaches: Reachability;
+  readonly leaderMachines: LeaderMachines;
+  readonly canReach: Reachability;
 }
 
 /**
@@ -306,7 +312,7 @@ export interface PlacementState {
  */
 export function placeMissingReplicas(
   rules: PlacementRules,
-  { machines, table, missing, leads, reaches }: PlacementState,
+  { machines, table, missing, leaderMachines, canReach }: PlacementState,
 ): PlacementTable {
   if (missing.length === 0) return table;
   const availableMachines = machines.filter(({ isLeaving, isPaused }) => !isLeaving && !isPaused).map(({ id }) => id);
@@ -316,21 +322,21 @@ export function placeMissingReplicas(
     const healedMachines = [...hosts];
     const lostReplicas = missing.filter((replica) => replica.shard === shard);
     const remainingMachines = withoutEmpty(
-      hosts.filter((_, slot) => !lostReplicas.some(({ copy }) => slotOf(copy) === slot)),
+      hosts.filter((_, slot) => !lostReplicas.some(({ replica }) => slotOf(replica) === slot)),
     );
-    const sender = remainingMachines.find((machine) => machine === leads[shard]) ?? remainingMachines[0];
+    const sender = remainingMachines.find((machine) => machine === leaderMachines[shard]) ?? remainingMachines[0];
     const holders = [...remainingMachines];
-    for (const { copy, obstacle } of lostReplicas) {
+    for (const { replica, obstacle } of lostReplicas) {
       if (sender === undefined || (obstacle !== undefined && obstacle !== "room")) continue;
       const freeMachines = (preferences?.[shard] ?? availableMachines).filter(
-        (to) => !hosts.includes(to) && !holders.includes(to) && loads.hasRoom(to) && reaches(sender, to),
+        (to) => !hosts.includes(to) && !holders.includes(to) && loads.hasRoom(to) && canReach(sender, to),
       );
       const to = minByRanks(freeMachines, (machine) => [
         countInSameZone(rules, holders, machine),
-        preferences === undefined ? loads.of(machine) : 0,
+        preferences === undefined ? loads.loadOf(machine) : 0,
       ]);
       if (to === undefined) continue;
-      healedMachines[slotOf(copy)] = to;
+      healedMachines[slotOf(replica)] = to;
       holders.push(to);
       loads.add(to, 1);
     }
@@ -343,7 +349,7 @@ export function placeMissingReplicas(
  * missing replica counts towards its replacement's machine, and nothing else in its shard moves.
  */
 export function computeTargetPlacement(rules: PlacementRules, placementState: PlacementState): PlacementTable {
-  const { machines, table, moves, missing, rebuilds, leads, reaches } = placementState;
+  const { machines, table, moves, missing, rebuilds, leaderMachines, canReach } = placementState;
   const remainingMachines = machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
   const fixedShards = [...missing, ...rebuilds].map(({ shard }) => shard);
   /** The placement after the continuing moves. A move always continues once its replica has stopped. */
@@ -351,7 +357,7 @@ export function computeTargetPlacement(rules: PlacementRules, placementState: Pl
     from.map((hosts, shard) =>
       hosts.map((machine, slot) => {
         const move = moves.find(
-          (candidate) => candidate.shard === shard && slotOf(candidate.copy) === slot && candidate.phase !== "waits",
+          (candidate) => candidate.shard === shard && slotOf(candidate.replica) === slot && candidate.phase !== "waits",
         );
         if (move === undefined) return machine;
         return move.phase === "stopped" || (!fixedShards.includes(shard) && continuesTo(move.to, shard))
@@ -364,8 +370,15 @@ export function computeTargetPlacement(rules: PlacementRules, placementState: Pl
   ).map(withoutEmpty);
   // A machine with a missing replica only appears to be empty, because that replica is counted elsewhere.
   const suspectMachines = [...missing.map(({ machine }) => machine), ...rebuilds.map(({ from }) => from)];
-  const canReceive: Reachability = (from, to) => !suspectMachines.includes(to) && reaches(from, to);
-  const targetTable = computePlacement(rules, remainingMachines, startingTable, leads, canReceive, fixedShards);
+  const canReceive: Reachability = (from, to) => !suspectMachines.includes(to) && canReach(from, to);
+  const targetTable = computePlacement(
+    rules,
+    remainingMachines,
+    startingTable,
+    leaderMachines,
+    canReceive,
+    fixedShards,
+  );
   return withMoves(table, (to, shard) => targetTable[shard]?.includes(to) === true).map((hosts, shard) =>
     fixedShards.includes(shard) ? hosts : assignWithFewestMoves(hosts, targetTable[shard] ?? []),
   );
@@ -387,7 +400,7 @@ export function estimateMovesByStrategy(
   before: readonly MachineId[],
   after: readonly MachineId[],
 ): Readonly<Record<Placement, number>> {
-  const { count, copies, placement: currentStrategy } = rules;
+  const { count, replicaCount, placement: currentStrategy } = rules;
   const machineCount = Math.max(before.length, after.length);
   const countMoves = (placement: Placement) => {
     const strategyRules = { ...rules, placement };
@@ -397,9 +410,9 @@ export function estimateMovesByStrategy(
   };
   const expected = {
     // On average, each machine of the larger cluster hosts an equal share of the replicas.
-    ring: (count * copies) / machineCount,
+    ring: (count * replicaCount) / machineCount,
     // A hash modulo n and modulo n + 1 gives independent results.
-    modulo: count * copies * (1 - copies / machineCount),
+    modulo: count * replicaCount * (1 - replicaCount / machineCount),
   };
   return { emptiest: countMoves("emptiest"), ...expected, [currentStrategy]: countMoves(currentStrategy) };
 }

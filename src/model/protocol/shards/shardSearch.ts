@@ -31,5 +31,5 @@ export interface MergedItems {
   /** The versions that the replicas returned. */
   readonly returned: readonly Item[];
   /** The true nearest items across all shards when the client asked. */
-  readonly best: readonly JudgedNeighbour[];
+  readonly trueNearest: readonly JudgedNeighbour[];
 }

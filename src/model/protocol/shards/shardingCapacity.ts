@@ -14,7 +14,7 @@ export interface ShardedClusterSize {
 
 export interface ClusterCapacity extends ShardedClusterSize {
   /** Acknowledged writes per second under a saturating load. */
-  readonly savesPerSecond: number;
+  readonly writesPerSecond: number;
   /** The median search latency under light load, in milliseconds. */
   readonly searchTime: number;
 }

@@ -71,7 +71,7 @@ export const DEFAULT_SHARDS: ShardsConfig = {
 };
 
 /** The `healAfter` of sharded clusters that the page creates. */
-export const PAGE_HEAL_DELAY = seconds(10);
+export const BROWSER_HEAL_DELAY = seconds(10);
 
 /** Spreads machines evenly over `count` zones named "a", "b" and so on. Each zone gets consecutive machines. */
 export function spreadOverZones(machines: readonly MachineId[], count: number): readonly MachineZone[] {
@@ -162,18 +162,18 @@ export type MovePhase =
 /** A pending move of a replica to another machine. */
 export interface ReplicaMove {
   readonly shard: number;
-  readonly copy: ReplicaId;
+  readonly replica: ReplicaId;
   readonly from: MachineId;
   readonly to: MachineId;
   readonly phase: MovePhase;
   /** The share of the disk that has been copied, from 0 to 1. */
-  readonly done: number;
+  readonly fractionDone: number;
 }
 
 /** A progress event for a replica move. A cancelled move may start again. */
-export interface MoveEvent extends Pick<ReplicaMove, "shard" | "copy" | "from" | "to"> {
+export interface MoveEvent extends Pick<ReplicaMove, "shard" | "replica" | "from" | "to"> {
   readonly at: Micros;
-  readonly what: "begun" | "arrived" | "calledOff";
+  readonly stage: "begun" | "arrived" | "calledOff";
 }
 
 /** The machines that a new machine can reach in a divided network: those in no group, or else the largest group. */
@@ -191,12 +191,13 @@ export function sideToJoin(
 /** A replica's machine at the time `at`, derived from `currentMachine` and the completed moves. */
 export function machineAt(
   arrivals: readonly MoveEvent[],
-  { shard, copy }: Pick<MoveEvent, "shard" | "copy">,
+  { shard, replica }: Pick<MoveEvent, "shard" | "replica">,
   at: Micros,
   currentMachine: MachineId,
 ): MachineId {
   return (
-    arrivals.find((event) => event.shard === shard && event.copy === copy && event.at > at)?.from ?? currentMachine
+    arrivals.find((event) => event.shard === shard && event.replica === replica && event.at > at)?.from ??
+    currentMachine
   );
 }
 
@@ -210,7 +211,7 @@ export interface ShardNames {
 
 /** The name that a replica had at `at`, when it may have been on another machine. */
 export function nameReplicaAt({ names, moves }: ShardNames, id: ReplicaId, at: Micros): string | undefined {
-  const last = moves.findLast(({ copy }) => copy === id);
+  const last = moves.findLast(({ replica }) => replica === id);
   return last === undefined ? names[slotOf(id)] : machineName(machineAt(moves, last, at, last.to));
 }
 
@@ -218,10 +219,13 @@ export interface FoundInShard extends Neighbour {
   readonly shard: number;
 }
 
-/** An item in a merged answer, with its fault. `now` is the true state of an outdated item when the answer came. */
+/**
+ * An item in a merged answer, with its fault. `latestPayload` is the true state of an outdated item when the answer
+ * came.
+ */
 export interface JudgedInShard extends FoundInShard {
   readonly fault?: "outdated" | "ghost";
-  readonly now?: ItemPayload | undefined;
+  readonly latestPayload?: ItemPayload | undefined;
 }
 
 /**
@@ -256,10 +260,10 @@ export interface MergedAnswer {
   readonly outcome: "whole" | "partial" | "none" | "skipped";
   /** The nearest items across all replies, nearest first. */
   readonly neighbours: readonly JudgedInShard[];
-  /** True nearest items that the answer lacks; like `truth` and `recall`, undefined without an observer. */
+  /** True nearest items that the answer lacks; like `trueNearest` and `recall`, undefined without an observer. */
   readonly missing?: readonly MissedNeighbour[];
   /** The true nearest items of all shards at the time of asking, the nearest first. */
-  readonly truth?: readonly ItemInShard[];
+  readonly trueNearest?: readonly ItemInShard[];
   /** Share of the true nearest items that the answer has, from 0 to 1, at the time of asking. */
   readonly recall?: number;
   /** All shards, the nearest centre first, if items are divided by nearness and there is an observer. */
@@ -271,13 +275,13 @@ export interface MergedAnswer {
     readonly outcome: "answered" | "silent" | "skipped" | "omitted";
     readonly endedAt: Micros;
     /** The shard's replicas that were queried, including hedged reads. */
-    readonly asked: readonly { readonly copy: ReplicaId; readonly at: Micros }[];
+    readonly queriedReplicas: readonly { readonly replica: ReplicaId; readonly at: Micros }[];
   }[];
 }
 
 /** The share of all items that searches of some shards look at, and of the true nearest items that they find. */
 export interface ProbeCoverage {
-  readonly read: number;
+  readonly fractionRead: number;
   readonly recall: number;
 }
 
@@ -304,7 +308,10 @@ export function probeResults(answers: readonly Pick<MergedAnswer, "near">[]): re
     );
     return shares.reduce((sum, share) => sum + share, 0) / surveys.length;
   };
-  return (surveys[0] ?? []).map((_, index) => ({ read: mean(index + 1, "items"), recall: mean(index + 1, "nearest") }));
+  return (surveys[0] ?? []).map((_, index) => ({
+    fractionRead: mean(index + 1, "items"),
+    recall: mean(index + 1, "nearest"),
+  }));
 }
 
 /** Counts of a sharded cluster's searches, by the quality of the answer. */
@@ -337,7 +344,7 @@ export interface RestartSpan {
 }
 
 /** Counts of writes, over all shards. */
-export interface WriteHarm {
+export interface WriteLossCounts {
   /** Writes that their clients experienced as failures. */
   readonly failed: number;
   /** Acknowledged writes that are lost or doomed. */

@@ -18,9 +18,9 @@ export interface ClusterScope {
   /** Undefined for the overview of a sharded cluster, which draws all shards but no clients. */
   readonly shard: number | undefined;
   /** A message whose arrival is a step even if it changes nothing, because the user is waiting for it. */
-  readonly flight?: number | undefined;
+  readonly messageId?: number | undefined;
   /** If set, the only steps are the events in which a command reaches this replica. */
-  readonly commanded?: ReplicaId;
+  readonly commandTarget?: ReplicaId;
 }
 
 /** With `item`, only the events that concern this item are steps. */
@@ -63,7 +63,7 @@ export interface LogStep {
   /** The term of the replica's own entry at the received `prevLogIndex`. */
   readonly termAtPrevious: Term | undefined;
   /** The entry that a leader has just committed, or else the one that a follower has newly confirmed. */
-  readonly counted: CountedEntry | undefined;
+  readonly countedEntry: CountedEntry | undefined;
   readonly hasResetTimer: boolean;
   readonly isSyncing: boolean;
   readonly refusesWrites: boolean;
@@ -82,7 +82,7 @@ export interface ClusterStep extends StepPosition {
   readonly queued?: "paused" | "busy" | undefined;
   readonly sent: readonly StepMessage[];
   /** The messages that leave only once the replica's processor or disk has finished. */
-  readonly held?: readonly StepMessage[];
+  readonly deferred?: readonly StepMessage[];
   readonly facts: readonly ClusterEvent[];
   readonly log?: LogStep | undefined;
   /** The number of items for which a leaderless replica stored a version. */

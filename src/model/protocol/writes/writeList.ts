@@ -45,7 +45,7 @@ export interface FailedWrite extends ListedWrite {
 
 export interface LostWrite extends ListedWrite {
   /** A doomed write is still on a disk, but will be rolled back. A stranded write would be lost in a failover. */
-  readonly fate: "lost" | "doomed" | "stranded";
+  readonly outcome: "lost" | "doomed" | "stranded";
   /** Undefined until the write is lost for good, and for an older write whose loss no event reports. */
   readonly lost: WriteMoment | undefined;
   /** True if the acknowledgement arrived after the client's timeout. */
@@ -56,7 +56,7 @@ export interface LostWrite extends ListedWrite {
 /** Newest first. */
 export interface WriteList {
   /** Set if the time ran out. The lists are then empty, and asking again continues from this time. */
-  readonly reached?: Micros;
+  readonly reachedAt?: Micros;
   readonly lost: readonly LostWrite[];
   readonly failed: readonly FailedWrite[];
 }

@@ -11,7 +11,7 @@ export async function restoreCluster(
   category: string,
 ): Promise<boolean> {
   await services.session.pause();
-  const { backups, writes } = await services.session.ask("backups", category);
+  const { backups, writes } = await services.session.query("backups", category);
   if ([...backups, ...writes].some((point) => deepEqual(point, restorePoint)))
     return dispatchCommand(
       services,

@@ -43,7 +43,8 @@ export async function queueConfigChange(
   describe: ConfigChangeNotice = () => undefined,
 ): Promise<string | undefined> {
   const { frames, store } = services;
-  const newest = () => (frames.own === undefined ? store.getState() : withCurrentMembers(frames.own)).config;
+  const newest = () =>
+    (frames.realFrame === undefined ? store.getState() : withCurrentMembers(frames.realFrame)).config;
   const shownConfig = newest();
   const refused = shownConfig && change(shownConfig);
   // A wrong value is reported without waiting for a frame.
@@ -54,12 +55,12 @@ export async function queueConfigChange(
     if (config === undefined) return { problem: undefined, isSeen: undefined };
     const command = change(config);
     if (command === undefined || typeof command === "string") return { problem: command, isSeen: undefined };
-    const says = describe(command, config);
+    const notice = describe(command, config);
     const outcome = await notifyOnError(services, () =>
-      tryCommand(services, command, says === undefined ? {} : { says }),
+      tryCommand(services, command, notice === undefined ? {} : { notice }),
     );
-    const problem = outcome?.taken === false ? outcome.problem.message : undefined;
-    return { problem, isSeen: outcome?.taken === true ? waitUntilShown(config, services) : undefined };
+    const problem = outcome?.isAccepted === false ? outcome.problem.message : undefined;
+    return { problem, isSeen: outcome?.isAccepted === true ? waitUntilShown(config, services) : undefined };
   });
   // The next change waits until a frame shows this one; the caller does not have to wait.
   pendingChanges.set(

@@ -1,6 +1,6 @@
 /** Converts between the open run's settings and a cluster description. */
 import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
-import { earlier, micros, NEVER } from "../../../base/units.ts";
+import { micros, minTime, NEVER } from "../../../base/units.ts";
 import { findMatchingPreset } from "../../../data/scenarios/databases/presetConfig.ts";
 import { checkSetup, configOfSetup } from "../../../drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../drill/drillTypes.ts";
@@ -33,7 +33,7 @@ export function readOpenConfig(services: AppServices): Promise<RunConfig> {
 
 function repairController(controller: ControllerConfig): ControllerConfig {
   const { pingInterval, failoverAfter, lease = NEVER } = controller;
-  const shortest = earlier(failoverAfter, lease);
+  const shortest = minTime(failoverAfter, lease);
   return { ...controller, pingInterval: pingInterval < shortest ? pingInterval : micros(shortest / 2) };
 }
 

@@ -52,7 +52,8 @@ async function replayWithOptions(
         },
         name: `Other ${subject} options, from the beginning`,
         isReplay: true,
-        says: (branch) => `The same events were replayed with the new options. The earlier run is kept as “${branch}”.`,
+        describe: (branch) =>
+          `The same events were replayed with the new options. The earlier run is kept as “${branch}”.`,
       };
     }),
   );

@@ -12,7 +12,7 @@ const NOTICES: Readonly<Record<PowerState, string>> = {
 export async function setClusterPower(services: AppServices, power: PowerState): Promise<void> {
   await dispatchTogether(services, listPowerCommands(getLatestState(services), power), {
     name: `Power ${power}`,
-    says: NOTICES[power],
+    notice: NOTICES[power],
     isRouted: true,
     resume: "whenPresenting",
   });

@@ -14,7 +14,8 @@ async function findProminentItem(services: AppServices): Promise<string | undefi
   const { store, session } = services;
   await setDefaultQuery(services);
   const { vector } = store.getState().query;
-  const [first] = vector === undefined ? await session.ask("items") : (await session.ask("search", vector, 1)).truth;
+  const [first] =
+    vector === undefined ? await session.query("items") : (await session.query("search", vector, 1)).trueNearest;
   return first?.id;
 }
 
@@ -40,7 +41,7 @@ export async function sendItemRequest(
     await afterPreview(services, () => services.session.pause());
     return tryCommand(services, command);
   });
-  if (outcome?.taken !== true) {
+  if (outcome?.isAccepted !== true) {
     if (outcome !== undefined) onProblem(outcome.problem);
     return false;
   }

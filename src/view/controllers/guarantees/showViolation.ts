@@ -1,5 +1,5 @@
 /** Jumps to the event that violated a guarantee, and back again. A command issued there starts a new branch. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { Verdict } from "../../../model/protocol/guarantees/verdict.ts";
 import { getShownShard } from "../../store/shards/shardSelection.ts";
 import { notifyOnError } from "../notifyOnError.ts";
@@ -14,10 +14,10 @@ export function canShowViolation({ at, sequence }: Verdict): boolean {
 export async function showViolation(services: AppServices, verdict: Verdict): Promise<void> {
   const { session, frames, store } = services;
   await notifyOnError(services, async () => {
-    const { playing, shownViolation, virtualNow } = store.getState();
-    const at = present(verdict.at, "when it broke");
-    const sequence = present(verdict.sequence, "the event that broke it");
-    const wasPlaying = shownViolation?.wasPlaying ?? playing;
+    const { isPlaying, shownViolation, virtualNow } = store.getState();
+    const at = assertDefined(verdict.at, "when it broke");
+    const sequence = assertDefined(verdict.sequence, "the event that broke it");
+    const wasPlaying = shownViolation?.wasPlaying ?? isPlaying;
     const from = shownViolation?.from ?? frames.latest?.virtualNow ?? virtualNow;
     store.getState().clearTemporaryNotice();
     if (await session.seek({ shard: verdict.shard ?? getShownShard(store.getState()), at, sequence })) {

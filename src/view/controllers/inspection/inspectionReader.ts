@@ -1,5 +1,5 @@
 /** Asks for the inspector's data, and finds out what became of a message that is no longer in flight. */
-import { after, earlier, type Micros, micros, millis } from "../../../base/units.ts";
+import { addTime, type Micros, micros, millis, minTime } from "../../../base/units.ts";
 import type { ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
 import type {
   Inspection,
@@ -16,14 +16,14 @@ const MAX_EVENTS_PER_SPAN = 5_000;
 
 async function traceMessage(
   session: ClusterSession,
-  { flight, from, to, sentAt }: MessageIdentity,
+  { messageId, from, to, sentAt }: MessageIdentity,
   now: Micros,
 ): Promise<ChronicleMessage | undefined> {
   for (let start = sentAt; ; ) {
-    const end = earlier(after(start, SEARCH_SPAN), micros(now + 1));
-    const chronicle = await session.ask("chronicle", { from: start, to: end, limit: MAX_EVENTS_PER_SPAN });
+    const end = minTime(addTime(start, SEARCH_SPAN), micros(now + 1));
+    const chronicle = await session.query("chronicle", { from: start, to: end, limit: MAX_EVENTS_PER_SPAN });
     const match = chronicle.messages.find(
-      (message) => message.id === flight && message.from === from && message.to === to && message.sentAt === sentAt,
+      (message) => message.id === messageId && message.from === from && message.to === to && message.sentAt === sentAt,
     );
     const isOpen = match !== undefined && match.lost === undefined && match.arrivedIn === undefined;
     if (!isOpen || chronicle.to >= now || chronicle.to <= start) return match;
@@ -40,16 +40,16 @@ function findFate(message: ChronicleMessage | undefined, now: Micros): MessageFa
 /** The reader remembers the message, so it serves only one branch of one run. */
 export function createInspectionReader(target: InspectionTarget): (session: ClusterSession) => Promise<Inspection> {
   let cached: MessageContents | undefined;
-  let trace: { readonly found: ChronicleMessage | undefined } | undefined;
+  let trace: { readonly message: ChronicleMessage | undefined } | undefined;
   return async (session) => {
-    let inspection = await session.ask("inspect", target, cached);
+    let inspection = await session.query("inspect", target, cached);
     cached = inspection.message;
-    if (target.kind === "replica" || inspection.fate !== undefined) return inspection;
-    trace ??= { found: await traceMessage(session, target, inspection.at) };
-    if (cached === undefined && trace.found !== undefined) {
-      cached = { summary: trace.found.content };
-      inspection = await session.ask("inspect", target, cached);
+    if (target.kind === "replica" || inspection.outcome !== undefined) return inspection;
+    trace ??= { message: await traceMessage(session, target, inspection.at) };
+    if (cached === undefined && trace.message !== undefined) {
+      cached = { summary: trace.message.content };
+      inspection = await session.query("inspect", target, cached);
     }
-    return { ...inspection, fate: inspection.fate ?? findFate(trace.found, inspection.at) };
+    return { ...inspection, outcome: inspection.outcome ?? findFate(trace.message, inspection.at) };
   };
 }

@@ -3,7 +3,7 @@
  * seconds.
  */
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
-import { after, type Micros, millis, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, millis, ZERO } from "../../../base/units.ts";
 import { compileButtonActions } from "../../../data/scenarios/lessons/lessonButtons.ts";
 import { loadWordTable } from "../../../data/wordVectors/wordTable.ts";
 import type { TimedCommand } from "../../../model/protocol/commands.ts";
@@ -18,8 +18,8 @@ import { getRateToRestore, playInRealTime } from "../timeline/realTimePlayback.t
 
 /** The replicas to isolate, and one client on each side of the partition. */
 interface Sides {
-  readonly cutOff: readonly ReplicaId[];
-  readonly shops: readonly [inside: ClientSummary, outside: ClientSummary];
+  readonly isolated: readonly ReplicaId[];
+  readonly clients: readonly [inside: ClientSummary, outside: ClientSummary];
 }
 
 /**
@@ -28,15 +28,19 @@ interface Sides {
  */
 function choosePartitionSides({ cluster }: RunConfig, clients: readonly ClientSummary[]): Sides | undefined {
   const region = cluster.regions.length > 1 ? cluster.regions.at(-1)?.replicas : undefined;
-  const last = clients.map(({ home }) => home).sort((a, b) => b - a)[0];
-  const cutOff = region ?? (last === undefined ? [] : [last]);
-  const inside = clients.find(({ home }) => cutOff.includes(home));
-  const outside = clients.find(({ home }) => !cutOff.includes(home));
-  return inside === undefined || outside === undefined ? undefined : { cutOff, shops: [inside, outside] };
+  const last = clients.map(({ homeReplica }) => homeReplica).sort((a, b) => b - a)[0];
+  const isolated = region ?? (last === undefined ? [] : [last]);
+  const inside = clients.find(({ homeReplica }) => isolated.includes(homeReplica));
+  const outside = clients.find(({ homeReplica }) => !isolated.includes(homeReplica));
+  return inside === undefined || outside === undefined ? undefined : { isolated, clients: [inside, outside] };
 }
 
 /** Schedules the partition, both writes and the heal, starting at `at`. The script keeps running. */
-function withConflictingWrites(inputs: RunInputs, at: Micros, { cutOff, shops: [inside, outside] }: Sides): RunInputs {
+function withConflictingWrites(
+  inputs: RunInputs,
+  at: Micros,
+  { isolated, clients: [inside, outside] }: Sides,
+): RunInputs {
   const write = ({ clientId }: ClientSummary, { name, text }: (typeof CONFLICT_DEMO_PRODUCT.texts)[number]) => ({
     do: "write",
     client: nameOf(clientId),
@@ -45,13 +49,13 @@ function withConflictingWrites(inputs: RunInputs, at: Micros, { cutOff, shops: [
     text,
   });
   const actions: readonly (readonly [Micros, FileActions[number]])[] = [
-    [ZERO, { do: "partition", groups: [cutOff.map(nameOf)] }],
+    [ZERO, { do: "partition", groups: [isolated.map(nameOf)] }],
     [ZERO, write(outside, CONFLICT_DEMO_PRODUCT.texts[0])],
     [millis(1_500), write(inside, CONFLICT_DEMO_PRODUCT.texts[1])],
     [millis(3_000), { do: "heal" }],
   ];
   const demoCommands = actions.flatMap(([wait, action]) =>
-    compileButtonActions([action], inputs.config).map((command): TimedCommand => ({ at: after(at, wait), command })),
+    compileButtonActions([action], inputs.config).map((command): TimedCommand => ({ at: addTime(at, wait), command })),
   );
   const before = inputs.commands.filter((timed) => timed.at <= at);
   const script = inputs.commands.filter((timed) => timed.at > at && timed.script === true);
@@ -70,8 +74,8 @@ export async function writeTwice(services: AppServices): Promise<void> {
         inputs: withConflictingWrites(before, now, sides),
         name: "One shoe, two versions",
         rate: getRateToRestore(services),
-        says: () => "The same shoe is updated on both sides of a three-second partition.",
-        afterwards: () => {
+        describe: () => "The same shoe is updated on both sides of a three-second partition.",
+        onOpened: () => {
           openView("stage");
           return playInRealTime(services);
         },

@@ -66,8 +66,8 @@ async function replayFrom(
       at,
       name: `${name}, from ${formatClock(at)}`,
       isReplay: true,
-      says: (branch) => `${notice} “${branch}”.${addNote(before, inputs)}`,
-      afterwards: () => services.session.play(),
+      describe: (branch) => `${notice} “${branch}”.${addNote(before, inputs)}`,
+      onOpened: () => services.session.play(),
     };
   });
 }
@@ -77,9 +77,9 @@ async function replayFrom(
  * conflict, the rule applies from now on.
  */
 export async function setConflictRule(services: AppServices, rule: ConflictRule): Promise<void> {
-  const { conflict, cuts } = getLatestState(services);
+  const { conflict, disconnectedLinks } = getLatestState(services);
   // An earlier rule change may still be pending, so compare against the run's inputs. The last choice wins.
-  if (conflict !== undefined && cuts.length === 0) {
+  if (conflict !== undefined && disconnectedLinks.length === 0) {
     const { at, count } = conflict;
     return await replayFrom(services, at, formatConflictRuleTitle(rule, count), (inputs, now) =>
       ruleAt(inputs, now) === rule ? undefined : withConflictRule(inputs, at, rule),

@@ -52,17 +52,17 @@ function showStep(services: AppServices, progress: LessonProgress): Promise<void
 /** Plays or seeks to the step's stop time, and holds the run there. */
 async function moveRun({ session, store, frames }: AppServices, progress: LessonProgress): Promise<void> {
   const goal = getStopTime(progress);
-  await session.hold(goal);
+  await session.holdAt(goal);
   if (goal === undefined) return;
-  const now = frames.own?.virtualNow ?? store.getState().virtualNow;
+  const now = frames.realFrame?.virtualNow ?? store.getState().virtualNow;
   if (!isPlayingToStop(progress)) {
     // If the run is already at its stop, it is not moved, so that the effect of the last change stays visible.
-    if (now !== goal || frames.latest?.playing === true) await session.seek(goal);
+    if (now !== goal || frames.latest?.isPlaying === true) await session.seek(goal);
     return;
   }
   const { from, rate } = planPlaybackToStop(progress, now, goal);
   // A run that has just opened is already playing, and may have passed the stop since the last frame.
-  if (from !== now || frames.latest?.playing === true) await session.seek(from);
+  if (from !== now || frames.latest?.isPlaying === true) await session.seek(from);
   await session.setPlaybackRate(rate);
   await session.play();
 }
@@ -122,7 +122,7 @@ export async function playSideRun(
   const { scenario } = services.store.getState();
   const progress = selectLessonProgress(services.store.getState());
   if (scenario === undefined || progress === undefined) return;
-  const lesson = { facts: { ...progress.lesson.facts, another: undefined }, scenes, until };
+  const lesson = { metadata: { ...progress.lesson.metadata, another: undefined }, scenes, until };
   await playLesson(services, {
     ...scenario,
     name: scenario.name + SIDE_RUN_SUFFIX,
@@ -203,7 +203,7 @@ async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal)
     if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, planned, at));
   } catch (error) {
     if (!isNewest()) return;
-    await session.hold(undefined);
+    await session.holdAt(undefined);
     store.getState().abandonQuestions();
     store.getState().notify(`This lesson’s questions do not apply to this run: ${errorMessage(error)}`, "undo");
   }
@@ -302,6 +302,6 @@ export function syncLessonWithRun(services: AppServices): () => void {
     }
     if (!isPlayingToStop(progress) || state.preview !== undefined) return;
     const goal = getStopTime(progress);
-    if (goal !== undefined && state.virtualNow >= goal && !state.playing) store.getState().lessonStopReached();
+    if (goal !== undefined && state.virtualNow >= goal && !state.isPlaying) store.getState().lessonStopReached();
   });
 }

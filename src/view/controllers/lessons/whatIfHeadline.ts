@@ -7,8 +7,8 @@ import { getSelectedOutcome, previewKey, type WhatIfState } from "../../store/le
  * run.
  */
 export function describeWhatIfResult(whatIf: WhatIfState): { readonly title: string; readonly more: string } {
-  const { question, chosen, before = chosen, start, outcomes } = whatIf;
-  const [selected, baseline] = [getSelectedOutcome(whatIf), outcomes[previewKey(whatIf, before)]];
+  const { question, chosen, previous = chosen, start, outcomes } = whatIf;
+  const [selected, baseline] = [getSelectedOutcome(whatIf), outcomes[previewKey(whatIf, previous)]];
   if (selected === undefined) return { title: formatWhatIfQuestion(question, chosen), more: "Computing the run…" };
   const title = formatWhatIfResult(question, selected.values, baseline?.values);
   const isOwn = chosen.join() === start.join();

@@ -3,7 +3,7 @@
  * selects.
  */
 
-import { earlier, type Micros } from "../../../base/units.ts";
+import { type Micros, minTime } from "../../../base/units.ts";
 import { initialCombination, listCombinations } from "../../../data/scenarios/lessons/whatIfCombinations.ts";
 import { measuringScenes } from "../../../data/scenarios/lessons/whatIfRuns.ts";
 import type { ChronicleSpan } from "../../../model/protocol/events/chronicle.ts";
@@ -36,11 +36,11 @@ let offers = 0;
 
 /** Picks the next combination to compute: the previous selection, then the current one, then its nearest neighbours. */
 function pickNextChoice(whatIf: WhatIfState): WhatIfChoice | undefined {
-  const { question, chosen, start, before = start, outcomes } = whatIf;
+  const { question, chosen, start, previous = start, outcomes } = whatIf;
   const distance = (choice: WhatIfChoice) =>
     choice.reduce((sum, valueIndex, index) => sum + Math.abs(valueIndex - (chosen[index] ?? 0)), 0);
   const nearest = listCombinations(question.numbers).toSorted((a, b) => distance(a) - distance(b));
-  return [before, chosen, ...nearest].find((choice) => outcomes[previewKey(whatIf, choice)] === undefined);
+  return [previous, chosen, ...nearest].find((choice) => outcomes[previewKey(whatIf, choice)] === undefined);
 }
 
 /**
@@ -49,7 +49,7 @@ function pickNextChoice(whatIf: WhatIfState): WhatIfChoice | undefined {
  */
 function spanFor({ commands, config }: RunInputs, from: Micros, to: Micros): ChronicleSpan {
   const last = commands.findLast(({ at, command }) => command.kind === "write" && at <= to)?.at ?? from;
-  return { from: config.workload.writesPerSecond === 0 ? earlier(from, last) : from, to, limit: MAX_SEQUENCE_EVENTS };
+  return { from: config.workload.writesPerSecond === 0 ? minTime(from, last) : from, to, limit: MAX_SEQUENCE_EVENTS };
 }
 
 async function computeRuns(
@@ -102,7 +102,7 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
     store.getState().offerWhatIf({ ...whatIf, id, outcomes: {} });
     void notifyOnError(services, () => computeRuns(services, offer, id, signal));
   };
-  begin({ question, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
+  begin({ question, start, suggested, chosen: suggested ?? start, previous: undefined, activeIndex: 0 });
   let shownKey: string | undefined;
   const showPreview = async (key: string | undefined) => {
     shownKey = key;
@@ -120,7 +120,7 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
       return resetWhatIf();
     }
     const isComputed = getSelectedOutcome(whatIf) !== undefined;
-    const wantedKey = whatIf?.before && (isComputed ? previewKey(whatIf, whatIf.chosen) : shownKey);
+    const wantedKey = whatIf?.previous && (isComputed ? previewKey(whatIf, whatIf.chosen) : shownKey);
     if (wantedKey !== shownKey) void notifyOnError(services, () => showPreview(wantedKey));
   });
   return () => {

@@ -43,18 +43,21 @@ export interface MembershipMenuItem {
   readonly perform: (services: AppServices) => Promise<void>;
 }
 
-export type MembershipMenuState = Pick<ViewState, "config" | "controller" | "cuts" | "group" | "replicas" | "sharded">;
+export type MembershipMenuState = Pick<
+  ViewState,
+  "config" | "controller" | "disconnectedLinks" | "membership" | "replicas" | "sharded"
+>;
 
 /** Selects only the state that the menu needs, to avoid unnecessary renders. */
 export function selectMembershipMenuState({
   config,
   controller,
-  cuts,
-  group,
+  disconnectedLinks,
+  membership,
   replicas,
   sharded,
 }: ViewState): MembershipMenuState {
-  return { config, controller, cuts, group, replicas, sharded };
+  return { config, controller, disconnectedLinks, membership, replicas, sharded };
 }
 
 /** Turns a story button into a menu item. Unlike the button, the item does not resume a paused run. */
@@ -66,7 +69,7 @@ function createItem(id: string, { label, action }: StoryButton, note?: string): 
     perform: async (services) => {
       if (action.kind === "give")
         await notifyOnError(services, () =>
-          dispatchCommand(services, action.commands[0], { ...action, more: action.commands.slice(1) }),
+          dispatchCommand(services, action.commands[0], { ...action, extraCommands: action.commands.slice(1) }),
         );
     },
   };
@@ -91,7 +94,7 @@ export function buildReplicaMembershipItems(
   replica: ReplicaSummary,
   facts: MembershipMenuState,
 ): readonly MembershipMenuItem[] {
-  const { config, group, replicas } = facts;
+  const { config, membership, replicas } = facts;
   if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
   const { replicaId: id, alive, role } = replica;
   const voters = filterVoters(replicas);
@@ -107,7 +110,7 @@ export function buildReplicaMembershipItems(
           ),
         ]
       : [];
-  const request = group?.orders.find(
+  const request = membership?.requests.find(
     (entry) => entry.kind === "members" && [...entry.joining, ...entry.leaving].includes(id),
   );
   if (request !== undefined) {
@@ -124,12 +127,12 @@ export function buildReplicaMembershipItems(
         ];
   }
   if (!isVotingMember(replica)) return [];
-  const replace = createChangeItem(facts, "replace", createReplaceButton(id), { joining: 1, leaving: [id] });
-  const changes = group?.orders.filter((entry) => entry.kind === "members") ?? [];
+  const replace = createChangeItem(facts, "replace", createReplaceButton(id), { joiningCount: 1, leavingIds: [id] });
+  const changes = membership?.requests.filter((entry) => entry.kind === "members") ?? [];
   const planned = [...voters.map((voter) => voter.replicaId), ...changes.flatMap(({ joining }) => joining)];
   const isLast = planned.every((voter) => voter === id || changes.some(({ leaving }) => leaving.includes(voter)));
   if (isLast) return [replace];
-  const remove = createChangeItem(facts, "remove", createRemoveButton(id), { joining: 0, leaving: [id] });
+  const remove = createChangeItem(facts, "remove", createRemoveButton(id), { joiningCount: 0, leavingIds: [id] });
   // With a controller, a leaving leader always transfers its leadership first.
   if (!alive || role !== "leader" || hasController(config.cluster)) return [...forceItems, replace, remove];
   const transferButton = createMembershipButton("Transfer leadership and remove", {
@@ -159,8 +162,8 @@ export function buildClusterMembershipItems(facts: MembershipMenuState): readonl
   const restartButton = createRealTimeButton("Rolling restart", createRollingRestart(config.cluster));
   return [
     createChangeItem(facts, "add", createMembershipButton("Add a replica", { kind: "addReplica" }), {
-      joining: 1,
-      leaving: [],
+      joiningCount: 1,
+      leavingIds: [],
     }),
     createItem("restartAll", restartButton, describeRestartImpact(config.cluster, facts)),
   ];
@@ -176,7 +179,11 @@ export function buildResizeItem(
   lastId: number,
 ): MembershipMenuItem | undefined {
   const voters = filterVoters(facts.replicas);
-  if (!selectSupports(facts, "manualMembership") || count === voters.length || (facts.group?.orders.length ?? 0) > 0)
+  if (
+    !selectSupports(facts, "manualMembership") ||
+    count === voters.length ||
+    (facts.membership?.requests.length ?? 0) > 0
+  )
     return undefined;
   const rank = ({ alive, role }: ReplicaSummary) => (!alive ? 2 : role === "leader" ? 0 : 1);
   const ranked = voters
@@ -186,13 +193,13 @@ export function buildResizeItem(
     replicaId(lastId + index + 1),
   );
   const ascending = (ids: readonly ReplicaId[]) => ids.toSorted((a, b) => a - b);
-  const leaving = ascending(ranked.slice(count));
+  const leavingIds = ascending(ranked.slice(count));
   const step = createMembershipButton("From now on", {
     kind: "changeMembers",
     voters: ascending([...ranked.slice(0, count), ...newIds]),
   });
-  const entry = createChangeItem(facts, "resize", step, { joining: newIds.length, leaving });
-  const [affected, verb] = newIds.length > 0 ? [newIds, "join"] : [leaving, "leave"];
+  const entry = createChangeItem(facts, "resize", step, { joiningCount: newIds.length, leavingIds });
+  const [affected, verb] = newIds.length > 0 ? [newIds, "join"] : [leavingIds, "leave"];
   return {
     ...entry,
     note: `${formatNames(affected)} ${verb}${affected.length === 1 ? "s" : ""} while this run continues. ${entry.note}`,

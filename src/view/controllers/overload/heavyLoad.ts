@@ -1,7 +1,7 @@
 /** Restarts the user's cluster close to its capacity. The time that a search takes cannot change during a run. */
 
 import { replicaId } from "../../../base/ids.ts";
-import { later, millis, seconds, ZERO } from "../../../base/units.ts";
+import { maxTime, millis, seconds, ZERO } from "../../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../../model/protocol/config/config.ts";
 import { onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
 import { REAL_RATE } from "../../layout/timeline/playbackSpeeds.ts";
@@ -42,7 +42,7 @@ function withHeavyLoad({ cluster, workload, ...config }: RunConfig): RunConfig {
       // A busy replica must not look like a failed replica.
       queueOrder: "readsLast",
       ...(cluster.controller === undefined && {
-        electionTimeout: { min: later(min, seconds(1)), max: later(max, seconds(2)) },
+        electionTimeout: { min: maxTime(min, seconds(1)), max: maxTime(max, seconds(2)) },
       }),
     },
     workload: {

@@ -68,10 +68,15 @@ const MAX_WHAT_IF_DURATION = seconds(300);
  * unsuitable.
  */
 export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer | undefined {
-  const { config, verdicts, virtualNow: now, group, sharded } = facts;
-  const start = verdicts.find(({ name }) => name === "AcknowledgedWritesKept")?.needed;
+  const { config, verdicts, virtualNow: now, membership, sharded } = facts;
+  const start = verdicts.find(({ name }) => name === "AcknowledgedWritesKept")?.requiredAcks;
   // Quorum sizes are not comparable across membership changes.
-  if (config === undefined || start === undefined || (group ?? sharded) !== undefined || now > MAX_WHAT_IF_DURATION)
+  if (
+    config === undefined ||
+    start === undefined ||
+    (membership ?? sharded) !== undefined ||
+    now > MAX_WHAT_IF_DURATION
+  )
     return undefined;
   // Each preview would need its own copy of the imported vectors.
   if (isImportedDataset(config.workload.dataset)) return undefined;
@@ -100,9 +105,9 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       name: `Replay with a quorum of ${copies}`,
       isReplay: true,
       rate,
-      says: (branch) =>
+      describe: (branch) =>
         `Your later actions, such as healing, are not repeated. The earlier run is kept as “${branch}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
-      afterwards: async () => {
+      onOpened: async () => {
         services.store.getState().recordModeSwitch(modeSwitch);
         await playInRealTime(services);
       },

@@ -34,8 +34,8 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
       inputs: convertRunToMode(mode, inputs, now, feed),
       name: `${MODE_TITLES[mode]}, from the beginning`,
       isReplay: true,
-      says: (branch) => describeModeConversion(mode, branch, inputs),
-      afterwards: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
+      describe: (branch) => describeModeConversion(mode, branch, inputs),
+      onOpened: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
     };
   });
 }
@@ -43,7 +43,7 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
 /** The results by mode of the run that a replay is about to replace. */
 export function captureModeResults({ store, frames }: AppServices, now: Micros): readonly ModeResult[] {
   const { currentBranch } = store.getState();
-  return listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(frames.own) });
+  return listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(frames.realFrame) });
 }
 
 function readModeResults(frame: Frame | undefined): readonly ModeResult[] {

@@ -71,7 +71,7 @@ export async function replayWithLexicalEmbeddings(services: AppServices): Promis
       inputs,
       name: "By spelling, from the beginning",
       isReplay: true,
-      says: (branch: string) =>
+      describe: (branch: string) =>
         `Products are now embedded by spelling. The earlier run is kept as “${branch}”.${describeDroppedSearches(before, inputs)}`,
     };
   };

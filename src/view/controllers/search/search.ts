@@ -37,8 +37,8 @@ const MIN_NOTABLE_LAG = seconds(1);
 
 /** Returns the client attached to the replica that the current story is about. */
 function findStoryClient(state: ViewState): ClientId | undefined {
-  const { about } = selectStory(state);
-  return state.clients.find(({ home }) => home === about)?.clientId;
+  const { subjectId } = selectStory(state);
+  return state.clients.find(({ homeReplica }) => homeReplica === subjectId)?.clientId;
 }
 
 /** Returns the client whose replica is missing the most entries. Ties go to a follower's client. */
@@ -49,7 +49,9 @@ function findStalestClient({ clients, replicas }: ViewState): ClientId | undefin
     return lag < MIN_NOTABLE_LAG ? 0 : lagEntries;
   };
   const [first] = clients.toSorted(
-    (a, b) => lagOf(b.home) - lagOf(a.home) || Number(a.home === leader) - Number(b.home === leader),
+    (a, b) =>
+      lagOf(b.homeReplica) - lagOf(a.homeReplica) ||
+      Number(a.homeReplica === leader) - Number(b.homeReplica === leader),
   );
   return first?.clientId;
 }
@@ -108,7 +110,8 @@ export async function previewClient(services: Services, clientId: ClientId): Pro
 export function previewReplica(services: AppServices, replicaId: ReplicaId): void {
   const state = services.store.getState();
   const localClient = state.clients.find(
-    ({ clientId, home }) => home === replicaId && isConnected(state.cuts, clientId, home),
+    ({ clientId, homeReplica }) =>
+      homeReplica === replicaId && isConnected(state.disconnectedLinks, clientId, homeReplica),
   );
   const clientId = localClient?.clientId ?? state.clients[0]?.clientId;
   // A client soon takes its searches from a slow replica to another one.
@@ -158,18 +161,18 @@ export async function searchOnReplica(services: AppServices, replicaId: ReplicaI
 export async function sendSearch(services: AppServices): Promise<void> {
   const { store, session } = services;
   const state = store.getState();
-  const { config, searchK, playing, notify } = state;
+  const { config, searchK, isPlaying, notify } = state;
   const { vector, text, label } = state.query;
   const client = selectSearchingClient(state);
   if (vector === undefined || client === undefined || config === undefined) return;
   const k = searchK ?? config.workload.k;
   await notifyOnError(services, async () => {
     const outcome = await tryCommand(services, { kind: "search", client, values: vector, k, ...searchTextField(text) });
-    if (!outcome.taken) return notify(outcome.problem.message);
+    if (!outcome.isAccepted) return notify(outcome.problem.message);
     // One shard has only a part of the answer.
     state.showShard(undefined);
     state.searchSent({ clientId: client, at: outcome.at, label });
-    if (state.sharded !== undefined && !playing) await session.play();
+    if (state.sharded !== undefined && !isPlaying) await session.play();
   });
 }
 

@@ -70,7 +70,7 @@ export async function embedImportedText(
   { embeddingService }: Pick<AppServices, "embeddingService">,
   dataset: DatasetName,
   text: string,
-): Promise<EmbeddingResult & { readonly isCut?: boolean }> {
+): Promise<EmbeddingResult & { readonly isTruncated?: boolean }> {
   if (findTextEmbedder(dataset) !== "minilm") return embedQuery(dataset, text);
   if (!hasWords(text)) return EMPTY_TEXT_ERROR;
   try {

@@ -51,9 +51,9 @@ async function replayConverted(
       inputs,
       name: `${name}, from the beginning`,
       isReplay: true,
-      says: (branch) => `${name}: ${outcome}${dropped} The earlier run is kept as “${branch}”.`,
+      describe: (branch) => `${name}: ${outcome}${dropped} The earlier run is kept as “${branch}”.`,
       // The earlier modes' results describe another cluster.
-      afterwards: async () => services.store.getState().recordModeSwitch(undefined),
+      onOpened: async () => services.store.getState().recordModeSwitch(undefined),
     };
   });
 }

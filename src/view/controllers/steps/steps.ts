@@ -10,7 +10,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { notifyOnError } from "../notifyOnError.ts";
 import type { AppServices } from "../services.ts";
 
-export type StepSubject = "cluster" | "item" | { readonly commanded: ReplicaId };
+export type StepSubject = "cluster" | "item" | { readonly commandTarget: ReplicaId };
 
 /** A held key repeats faster than steps are found, and the playhead should stop soon after its release. */
 const MAX_WAITING_STEPS = 4;
@@ -25,7 +25,7 @@ function selectScope(state: ViewState, subject: StepSubject): StepScope | undefi
   if (subject === "item") return item === undefined ? undefined : { item };
   if (subject !== "cluster") return { shard: getShownShard(state), ...subject };
   if (isShardOverview(state)) return { shard: undefined };
-  return { shard: getShownShard(state), flight: inspected?.kind === "message" ? inspected.flight : undefined };
+  return { shard: getShownShard(state), messageId: inspected?.kind === "message" ? inspected.messageId : undefined };
 }
 
 /** Pauses the run at the next or previous step. Without one, the playhead stays. */
@@ -46,5 +46,5 @@ export async function takeStep(
     if (countAtStart === interruptions && (await session.seekStep(direction, scope)) === "given up") interruptions += 1;
   };
   waitingSteps += 1;
-  await notifyOnError(services, () => steps.take(step));
+  await notifyOnError(services, () => steps.enqueue(step));
 }

@@ -1,6 +1,6 @@
 /** Moves the playhead through virtual time. While the user drags it, only one seek runs at a time. */
 import { formatClock } from "../../../base/formatTime.ts";
-import { after, type Micros, micros, seconds, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, micros, seconds, ZERO } from "../../../base/units.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from "../../../model/protocol/session.ts";
 import { describeEvent } from "../../narration/events/eventText.ts";
@@ -54,15 +54,15 @@ const seekers = new WeakMap<ClusterSession, SeekCoalescer>();
 
 /** Returns the playhead position and the latest time that has been simulated. */
 export function getPlayhead({ frames, store }: AppServices): { readonly now: Micros; readonly end: Micros } {
-  const { virtualNow, travelled } = frames.latest ?? store.getState();
-  return { now: virtualNow, end: travelled.end > virtualNow ? travelled.end : virtualNow };
+  const { virtualNow, extent } = frames.latest ?? store.getState();
+  return { now: virtualNow, end: extent.end > virtualNow ? extent.end : virtualNow };
 }
 
 /** Moves the playhead to `to`. If the run was playing live, {@link seekToLatest} later resumes playback. */
 export async function seekTo(services: AppServices, to: SeekDestination): Promise<void> {
   const { store, session, frames } = services;
   const { now, end } = getPlayhead(services);
-  store.getState().seekStarted(now >= end ? (frames.latest ?? store.getState()).playing : undefined);
+  store.getState().seekStarted(now >= end ? (frames.latest ?? store.getState()).isPlaying : undefined);
   const seeker = seekers.get(session) ?? new SeekCoalescer(session);
   seekers.set(session, seeker);
   await notifyOnError(services, () => seeker.to(to));
@@ -86,13 +86,13 @@ export async function seekToLatest(services: AppServices): Promise<void> {
 
 /** Advances the run to just after `countdown` ends. A run that was playing continues from there. */
 export async function skipCountdown(services: AppServices, countdown: Wait | undefined): Promise<void> {
-  const { config, playing, virtualNow } = services.frames.latest ?? services.store.getState();
+  const { config, isPlaying, virtualNow } = services.frames.latest ?? services.store.getState();
   const target = config && countdown && findSkipTarget(config, countdown);
   if (target === undefined) return;
   // A slow link can keep the controller from acting until long after the timeout has ended.
   const isOverdue = target <= virtualNow;
   if (!isOverdue) await seekTo(services, target);
-  if (playing || isOverdue) await services.session.play();
+  if (isPlaying || isOverdue) await services.session.play();
 }
 
 /** Moves the playhead back by exactly one event, and pauses the run. */
@@ -143,15 +143,15 @@ export const SEEK_TARGET_LABELS: Readonly<Record<SeekableEvent, { readonly name:
 export async function runToNextEvent(services: AppServices, target: SeekableEvent): Promise<void> {
   const { store, session } = services;
   const state = store.getState();
-  const { playing, isPresenting, travelled } = state;
+  const { isPlaying, isPresenting, extent } = state;
   const pauseReason = getLessonPauseReason(state);
   if (pauseReason !== undefined) return state.notify(pauseReason);
-  const horizon = isPresenting && travelled.scriptEnd === undefined ? MAX_CLASS_LOOKAHEAD : MAX_LOOKAHEAD;
-  const until = after(getPlayhead(services).now, horizon);
+  const horizon = isPresenting && extent.scriptEnd === undefined ? MAX_CLASS_LOOKAHEAD : MAX_LOOKAHEAD;
+  const until = addTime(getPlayhead(services).now, horizon);
   state.dismissNotice();
   const result: SeekResult | undefined = await notifyOnError(services, () => session.seekNext(target, until));
   if (result !== "nothing") return;
   store.getState().notify(`${SEEK_TARGET_LABELS[target].none} up to ${formatClock(until)}.`);
   // A class would see a run that has stopped for no reason.
-  if (playing && isPresenting) await session.play();
+  if (isPlaying && isPresenting) await session.play();
 }

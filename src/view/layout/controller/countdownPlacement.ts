@@ -61,8 +61,8 @@ function listSlots(
 /** Tests for a bar's box: it covers nothing, at most a partition line, or at most that line and links. */
 const isClear = (box: Box, obstacles: Obstacles) =>
   isBoxFree(box, obstacles) && countLinksUnder(inflateBox(box, LINK_CLEARANCE), obstacles) === 0;
-const avoidsLinks = (box: Box, obstacles: Obstacles) => isClear(box, { ...obstacles, walls: [] });
-const avoidsFigures = (box: Box, obstacles: Obstacles) => isBoxFree(box, { ...obstacles, walls: [] });
+const avoidsLinks = (box: Box, obstacles: Obstacles) => isClear(box, { ...obstacles, partitionLines: [] });
+const avoidsFigures = (box: Box, obstacles: Obstacles) => isBoxFree(box, { ...obstacles, partitionLines: [] });
 
 interface Attempt {
   readonly groups: readonly CountdownGroup[];
@@ -85,7 +85,7 @@ function placeGroups(
       ({ replicaId, x }) => replicaId === group.replicas[0] && x < centreOf(controller).x - 1,
     );
     const candidates = [...listSlots(layout.size, controller, size, isLeft), ...grid];
-    const obstacles = withBoxes(layout.taken, boxes);
+    const obstacles = withBoxes(layout.obstacles, boxes);
     let box: Box | undefined;
     for (const test of tests) box ??= candidates.find((candidate) => test(candidate, obstacles));
     if (box !== undefined) boxes.push({ ...size, ...box, ...group });

@@ -42,8 +42,8 @@ const MEMBER_DISTANCE_RATIO = 2;
 const closePolygon = (polygon: Polygon): Polygon => [...polygon, ...polygon.slice(0, 1)];
 
 /** The boxes of a replica's glyph and card. */
-function boxesOf({ x, y, own, card }: ReplicaLayout, { sizes }: StageLayout): readonly Box[] {
-  return [inflateBox({ x, y, width: 0, height: 0 }, (own ?? sizes).reach), card];
+function boxesOf({ x, y, ownSizes, card }: ReplicaLayout, { sizes }: StageLayout): readonly Box[] {
+  return [inflateBox({ x, y, width: 0, height: 0 }, (ownSizes ?? sizes).outerRadius), card];
 }
 
 /** A rounded rectangle around the glyphs and cards of `members`. */
@@ -63,7 +63,7 @@ function outlineAroundCards(members: readonly ReplicaLayout[], layout: StageLayo
 /** The tightest convex outline around the glyphs of `members`. */
 function wrapGlyphs(members: readonly ReplicaLayout[], { sizes }: StageLayout, padding: number): Polygon {
   return convexHull(
-    members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, STEP_PX)),
+    members.flatMap((replica) => pointsAround(replica, (replica.ownSizes ?? sizes).outerRadius + padding, STEP_PX)),
   );
 }
 
@@ -75,7 +75,7 @@ function findOutline(
 ): Polygon | undefined {
   const { sizes } = layout;
   const areas = [
-    outlineAroundCards(members, layout, 0.7 * sizes.air),
+    outlineAroundCards(members, layout, 0.7 * sizes.minGap),
     wrapGlyphs(members, layout, sizes.cardGap - 1),
   ].filter((area) => {
     const edges = segmentsOf(closePolygon(area));
@@ -84,14 +84,14 @@ function findOutline(
         !isInPolygon(area, replica) &&
         edges.every(
           (edge) =>
-            distanceToSegment(replica, edge) > (replica.own ?? sizes).reach &&
+            distanceToSegment(replica, edge) > (replica.ownSizes ?? sizes).outerRadius &&
             !segmentIntersectsBox(edge, replica.card),
         ),
     );
   });
   const avoidsClients = (area: Polygon): boolean =>
     segmentsOf(closePolygon(area)).every((edge) =>
-      layout.clients.every(({ pill }) => !segmentIntersectsBox(edge, pill)),
+      layout.clients.every(({ clientBox }) => !segmentIntersectsBox(edge, clientBox)),
     );
   return areas.find(avoidsClients) ?? areas[0];
 }
@@ -99,7 +99,9 @@ function findOutline(
 function outlineSet(layout: StageLayout, inSync: readonly ReplicaId[]): readonly Polygon[] {
   const members = layout.replicas.filter(({ replicaId }) => inSync.includes(replicaId));
   if (members.length === 0) return [];
-  const nonMembers = [...layout.replicas, ...(layout.outlines ?? [])].filter((replica) => !members.includes(replica));
+  const nonMembers = [...layout.replicas, ...(layout.announcedReplicas ?? [])].filter(
+    (replica) => !members.includes(replica),
+  );
   // One outline across several regions would look like another region.
   const singleOutline = layout.regions.length > 0 ? undefined : findOutline(members, nonMembers, layout);
   return singleOutline
@@ -126,20 +128,21 @@ function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyn
     .filter((centre) => MEMBER_DISTANCE_RATIO * nearest(centre, enclosedReplicas) < nearest(centre, outsideReplicas))
     .sort((a, b) => a.cost - b.cost);
   const foreignBoxes = [
-    ...layout.clients.map(({ pill }) => pill),
+    ...layout.clients.map(({ clientBox }) => clientBox),
     ...outsideReplicas.flatMap((replica) => boxesOf(replica, layout)),
   ];
   const obstacles = withBoxes(
-    { ...layout.taken, walls: [] },
+    { ...layout.obstacles, partitionLines: [] },
     foreignBoxes.map((box) => inflateBox(box, LABEL_CLEARANCE)),
   );
   const isClear = (box: Box) =>
     isBoxFree(box, obstacles) &&
     countLinksUnder(box, obstacles) === 0 &&
     countLinkLabelsUnder(box, layout) === 0 &&
-    isBoxFree(box, layout.taken);
+    isBoxFree(box, layout.obstacles);
   const candidates = LABEL_SIZES.filter(
-    ({ wording, width }) => wording === "short" || (isGroup && width < bounds.width && layout.sizes.shows === "words"),
+    ({ wording, width }) =>
+      wording === "short" || (isGroup && width < bounds.width && layout.sizes.visibleParts === "words"),
   ).flatMap((size) =>
     centres
       // A long label would stick out from a slanted edge.
@@ -148,7 +151,7 @@ function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyn
   );
   return (
     candidates.find(isClear) ??
-    candidates.find((box) => box.wording === "short" && isBoxFree(box, obstacles) && isBoxFree(box, layout.taken))
+    candidates.find((box) => box.wording === "short" && isBoxFree(box, obstacles) && isBoxFree(box, layout.obstacles))
   );
 }
 

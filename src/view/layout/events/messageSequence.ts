@@ -1,14 +1,14 @@
 /** Selects the messages of one write, election or controller decision for a lesson's sequence diagram. */
 import { type Address, isClient } from "../../../base/ids.ts";
-import { between, type Micros, micros } from "../../../base/units.ts";
+import { type Micros, micros, timeBetween } from "../../../base/units.ts";
 import type { Chronicle, ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/network/messages.ts";
 import { labelDecision } from "../controller/decisionLabels.ts";
 
 /** A message in the diagram. Its times count from the diagram's beginning. */
 export interface SequenceArrow extends Pick<ChronicleMessage, "id" | "from" | "to" | "shape" | "term"> {
-  readonly sent: Micros;
-  readonly arrives: Micros;
+  readonly sentAfter: Micros;
+  readonly arrivesAfter: Micros;
   /** Whether the message is on the critical path to the outcome. */
   readonly isDecisive: boolean;
   /** What a message to or from the controller says. */
@@ -20,9 +20,11 @@ export interface MessageSequence {
   /** The virtual time that the diagram covers. */
   readonly length: Micros;
   /** Time until the client received the acknowledgement. Undefined for an election or an unacknowledged write. */
-  readonly waited: Micros | undefined;
+  readonly clientWait: Micros | undefined;
   /** A concurrent search: its client, and the times of its request and response. */
-  readonly search?: { readonly client: Address; readonly asked: Micros; readonly answered: Micros } | undefined;
+  readonly search?:
+    | { readonly client: Address; readonly askedAfter: Micros; readonly answeredAfter: Micros }
+    | undefined;
 }
 
 const WRITE_MESSAGES: ReadonlySet<MessageShape> = new Set([
@@ -50,8 +52,8 @@ function createCauseLookup({ events, messages }: Pick<Chronicle, "events" | "mes
   ];
   return ({ sentIn }: ChronicleMessage): ChronicleMessage | undefined => {
     let event = sentIn === undefined ? undefined : eventOf.get(sentIn);
-    while (event?.continues !== undefined) event = eventOf.get(event.continues);
-    return event?.trigger.kind === "message" ? messageOf.get(event.trigger.flight) : undefined;
+    while (event?.continuesEvent !== undefined) event = eventOf.get(event.continuesEvent);
+    return event?.trigger.kind === "message" ? messageOf.get(event.trigger.messageId) : undefined;
   };
 }
 
@@ -63,21 +65,21 @@ function toSequence(
   const begin = micros(Math.min(...shownMessages.map(({ sentAt }) => sentAt)));
   const arrows = shownMessages.map((message) => {
     const { id, from, to, shape, term, sentAt, arrivesAt } = message;
-    const [sentAfter, arrivesAfter] = [between(begin, sentAt), between(begin, arrivesAt)];
+    const [sentAfter, arrivesAfter] = [timeBetween(begin, sentAt), timeBetween(begin, arrivesAt)];
     return {
       id,
       from,
       to,
       shape,
       term,
-      sent: sentAfter,
-      arrives: arrivesAfter,
+      sentAfter,
+      arrivesAfter,
       isDecisive: decisive.includes(message),
     };
   });
-  const clientWait = acknowledgedAt === undefined ? undefined : between(begin, acknowledgedAt);
-  const last = Math.max(...arrows.map(({ arrives }) => arrives));
-  return { arrows, waited: clientWait, length: micros(Math.min(last, MAX_LENGTH_FACTOR * (clientWait ?? last))) };
+  const clientWait = acknowledgedAt === undefined ? undefined : timeBetween(begin, acknowledgedAt);
+  const last = Math.max(...arrows.map(({ arrivesAfter }) => arrivesAfter));
+  return { arrows, clientWait, length: micros(Math.min(last, MAX_LENGTH_FACTOR * (clientWait ?? last))) };
 }
 
 /** The messages that prompted and announced the first appointment or, failing that, the first in-sync change. */
@@ -136,12 +138,12 @@ export function extractMessageSequence(
     [...chainTo(acknowledgement), ...chainTo(answer)],
     acknowledgement?.arrivesAt,
   );
-  const sinceWrite = (at: Micros) => between(write.sentAt, at);
+  const sinceWrite = (at: Micros) => timeBetween(write.sentAt, at);
   const search = searchRequest &&
     answer && {
       client: searchRequest.from,
-      asked: sinceWrite(searchRequest.sentAt),
-      answered: sinceWrite(answer.arrivesAt),
+      askedAfter: sinceWrite(searchRequest.sentAt),
+      answeredAfter: sinceWrite(answer.arrivesAt),
     };
   return { ...sequence, length: sinceWrite(endAt), search };
 }

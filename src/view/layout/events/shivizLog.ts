@@ -14,8 +14,8 @@ const OPERATOR_NAME = "operator";
 
 type VectorClock = Map<string, number>;
 
-function hostOf({ who, id }: ChronicleEvent): string {
-  return id < 0 || who === undefined ? OPERATOR_NAME : nameOf(who);
+function hostOf({ actor, id }: ChronicleEvent): string {
+  return id < 0 || actor === undefined ? OPERATOR_NAME : nameOf(actor);
 }
 
 function merge(target: VectorClock, source: ReadonlyMap<string, number> | undefined): void {
@@ -62,7 +62,7 @@ export class ShivizWriter {
     const lines: string[] = [];
     for (const event of events) {
       if (event.at === this.#last.at && this.#last.ids.has(event.id)) continue;
-      const received = event.trigger.kind === "message" ? byId.get(event.trigger.flight) : undefined;
+      const received = event.trigger.kind === "message" ? byId.get(event.trigger.messageId) : undefined;
       const stamp = this.#stamp(event, received);
       for (const id of sentBy.get(event.id) ?? []) this.#clocksInFlight.set(id, stamp);
       lines.push(`${hostOf(event)} ${clockText(stamp)}`, this.#describe(event, received).replaceAll("\n", " "));
@@ -77,13 +77,13 @@ export class ShivizWriter {
     const clock = this.#clocks.get(host) ?? new Map<string, number>();
     this.#clocks.set(host, clock);
     if (received !== undefined) merge(clock, this.#clocksInFlight.get(received.id));
-    if (event.who !== undefined && event.id > 0) {
-      merge(clock, this.#commandClocks.get(event.who));
-      this.#commandClocks.delete(event.who);
+    if (event.actor !== undefined && event.id > 0) {
+      merge(clock, this.#commandClocks.get(event.actor));
+      this.#commandClocks.delete(event.actor);
     }
     clock.set(host, (clock.get(host) ?? 0) + 1);
     const stamp = new Map(clock);
-    if (event.id < 0 && event.who !== undefined) this.#commandClocks.set(event.who, stamp);
+    if (event.id < 0 && event.actor !== undefined) this.#commandClocks.set(event.actor, stamp);
     return stamp;
   }
 

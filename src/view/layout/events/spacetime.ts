@@ -23,13 +23,13 @@ import type { Role } from "../../../model/protocol/replication/step.ts";
 export interface RunSegment {
   readonly from: number;
   readonly to: number;
-  readonly beginning: readonly InitialReplicaState[];
+  readonly initialStates: readonly InitialReplicaState[];
   readonly controller?: InitialControllerState | undefined;
   readonly events: readonly ChronicleEvent[];
   readonly messages: readonly ChronicleMessage[];
 }
 
-export const EMPTY_SEGMENT: RunSegment = { from: 0, to: 0, beginning: [], events: [], messages: [] };
+export const EMPTY_SEGMENT: RunSegment = { from: 0, to: 0, initialStates: [], events: [], messages: [] };
 
 /** Whether events are spaced in proportion to time ("true") or evenly. */
 export type EventSpacing = "true" | "even";
@@ -37,13 +37,13 @@ export type EventSpacing = "true" | "even";
 /** Axis units between evenly spaced events. With proportional spacing, one unit is a millisecond. */
 const EVEN_STEP = 4;
 
-/** A strictly increasing mapping from virtual microseconds to axis positions (`placeOf`), and its inverse. */
+/** A strictly increasing mapping from virtual microseconds to axis positions (`positionOf`), and its inverse. */
 export interface TimeScale {
-  readonly placeOf: (at: number) => number;
-  readonly instantOf: (position: number) => number;
+  readonly positionOf: (at: number) => number;
+  readonly timeOf: (position: number) => number;
 }
 
-const TRUE_SCALE: TimeScale = { placeOf: (at) => at / 1_000, instantOf: (position) => position * 1_000 };
+const TRUE_SCALE: TimeScale = { positionOf: (at) => at / 1_000, timeOf: (position) => position * 1_000 };
 
 const byValue = bisector((value: number) => value);
 
@@ -68,8 +68,8 @@ export function timeScale({ events }: RunSegment, spacing: EventSpacing): TimeSc
   }
   if (instants.length < 2) return TRUE_SCALE;
   return {
-    placeOf: (at) => interpolate(instants, positions, at, 1 / 1_000),
-    instantOf: (position) => interpolate(positions, instants, position, 1_000),
+    positionOf: (at) => interpolate(instants, positions, at, 1 / 1_000),
+    timeOf: (position) => interpolate(positions, instants, position, 1_000),
   };
 }
 
@@ -94,7 +94,7 @@ export function layoutLifelines(
 
 /** An interval, in virtual microseconds, during which a replica's state, term and role are constant. */
 export interface LifelineInterval {
-  readonly who: ReplicaId | ControllerId;
+  readonly address: ReplicaId | ControllerId;
   readonly from: number;
   readonly to: number;
   readonly state: "up" | "down" | "paused";
@@ -103,35 +103,36 @@ export interface LifelineInterval {
 }
 
 /** The replica that permanently leaves the cluster in this event, if any. */
-function departingReplica({ who, facts }: ChronicleEvent): Address | undefined {
+function departingReplica({ actor, facts }: ChronicleEvent): Address | undefined {
   for (const { fact } of facts) {
-    if (fact.kind === "removalHeard") return who;
+    if (fact.kind === "removalHeard") return actor;
     if (fact.kind === "replicaLeft") return fact.replicaId;
   }
   return undefined;
 }
 
-function restoresCluster({ who, facts }: ChronicleEvent): boolean {
+function restoresCluster({ actor, facts }: ChronicleEvent): boolean {
   return (
-    who === undefined && facts.some(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "restoreBackup")
+    actor === undefined &&
+    facts.some(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "restoreBackup")
   );
 }
 
 /** The state of a replica after `event`. Events of others, and commands that were not executed, change nothing. */
 export function replicaStateAfter(previous: InitialReplicaState, event: ChronicleEvent): InitialReplicaState {
-  const { who, trigger, standing } = event;
+  const { actor, trigger, replicaState } = event;
   if (departingReplica(event) === previous.replicaId) return { ...previous, hasLeft: true };
-  if (who !== previous.replicaId && !restoresCluster(event)) return previous;
-  if (trigger.kind !== "command") return standing === undefined ? previous : { ...previous, standing };
+  if (actor !== previous.replicaId && !restoresCluster(event)) return previous;
+  if (trigger.kind !== "command") return replicaState === undefined ? previous : { ...previous, replicaState };
   // A replica that stops keeps its term on disk, but no longer leads.
-  const stoppedStanding = previous.standing && { ...previous.standing, role: "follower" as const };
+  const stoppedStanding = previous.replicaState && { ...previous.replicaState, role: "follower" as const };
   switch (trigger.command.kind) {
     case "crash":
-      return { ...previous, alive: false, paused: false, standing: stoppedStanding };
+      return { ...previous, alive: false, paused: false, replicaState: stoppedStanding };
     case "restart":
     case "wipe":
     case "restoreBackup":
-      return { ...previous, alive: true, paused: false, standing: stoppedStanding };
+      return { ...previous, alive: true, paused: false, replicaState: stoppedStanding };
     case "pause":
       return { ...previous, paused: true };
     case "resume":
@@ -141,20 +142,24 @@ export function replicaStateAfter(previous: InitialReplicaState, event: Chronicl
   }
 }
 
-function stateOf({ alive, paused, standing }: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
+function stateOf({
+  alive,
+  paused,
+  replicaState,
+}: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
   const state = alive ? (paused ? "paused" : "up") : "down";
-  return { state, term: standing?.term ?? 0, role: standing?.role ?? "follower" };
+  return { state, term: replicaState?.term ?? 0, role: replicaState?.role ?? "follower" };
 }
 
 export function controllerStatusAfter(
   previous: ControllerStatus,
-  { who, trigger, facts }: ChronicleEvent,
+  { actor, trigger, facts }: ChronicleEvent,
 ): ControllerStatus {
   // The line shows a controller without a leading member as down.
   if (facts.some(({ fact }) => fact.kind === "controllerResumed")) return "up";
-  if (who !== CONTROLLER && previous === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
+  if (actor !== CONTROLLER && previous === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
     return "down";
-  return who === CONTROLLER && trigger.kind === "command" && isControllerCommand(trigger.command)
+  return actor === CONTROLLER && trigger.kind === "command" && isControllerCommand(trigger.command)
     ? (FAULTS[trigger.command.kind].to ?? previous)
     : previous;
 }
@@ -163,7 +168,7 @@ function buildControllerIntervals({ from, to, controller, events }: RunSegment):
   if (controller === undefined) return [];
   const finished: LifelineInterval[] = [];
   let openInterval: LifelineInterval = {
-    who: CONTROLLER,
+    address: CONTROLLER,
     from,
     to,
     state: controller.status,
@@ -181,15 +186,15 @@ function buildControllerIntervals({ from, to, controller, events }: RunSegment):
 
 /** The lines of all replicas and the controller, divided into intervals without changes. */
 export function buildLifelineIntervals(segment: RunSegment): readonly LifelineInterval[] {
-  const { from, to, beginning, events } = segment;
-  const presentReplicas = beginning.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
-  const openByAddress = new Map<Address, { known: InitialReplicaState; stretch: LifelineInterval }>(
+  const { from, to, initialStates, events } = segment;
+  const presentReplicas = initialStates.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
+  const openByAddress = new Map<Address, { replicaState: InitialReplicaState; interval: LifelineInterval }>(
     presentReplicas.map((replicaState) => [
       replicaState.replicaId,
       {
-        known: replicaState,
-        stretch: {
-          who: replicaState.replicaId,
+        replicaState,
+        interval: {
+          address: replicaState.replicaId,
           from: Math.max(from, replicaState.joinsAt ?? from),
           to,
           ...stateOf(replicaState),
@@ -201,26 +206,26 @@ export function buildLifelineIntervals(segment: RunSegment): readonly LifelineIn
   const advance = (address: Address, event: ChronicleEvent): void => {
     const line = openByAddress.get(address);
     if (line === undefined) return;
-    const { stretch } = line;
-    line.known = replicaStateAfter(line.known, event);
-    const next = { ...stretch, from: event.at, ...stateOf(line.known) };
-    if (next.state === stretch.state && next.term === stretch.term && next.role === stretch.role) return;
-    if (event.at > stretch.from) intervals.push({ ...stretch, to: event.at });
-    line.stretch = next;
+    const { interval } = line;
+    line.replicaState = replicaStateAfter(line.replicaState, event);
+    const next = { ...interval, from: event.at, ...stateOf(line.replicaState) };
+    if (next.state === interval.state && next.term === interval.term && next.role === interval.role) return;
+    if (event.at > interval.from) intervals.push({ ...interval, to: event.at });
+    line.interval = next;
   };
   for (const event of events) {
     const departingId = departingReplica(event);
     const last = departingId && openByAddress.get(departingId);
     if (last) {
-      intervals.push({ ...last.stretch, to: event.at });
+      intervals.push({ ...last.interval, to: event.at });
       openByAddress.delete(departingId);
     }
-    if (event.who !== undefined) advance(event.who, event);
+    if (event.actor !== undefined) advance(event.actor, event);
     else for (const address of openByAddress.keys()) advance(address, event);
   }
   return [
     ...intervals,
-    ...[...openByAddress.values()].map(({ stretch }) => stretch),
+    ...[...openByAddress.values()].map(({ interval }) => interval),
     ...buildControllerIntervals(segment),
   ];
 }
@@ -231,7 +236,7 @@ export interface MessageArrow {
   readonly sentAt: number;
   readonly arrivesAt: number;
   /** The share of the arrow that is drawn, from 0 to 1. It is less than 1 for a lost message. */
-  readonly reach: number;
+  readonly drawnFraction: number;
 }
 
 /** The arrows of all messages, in order of sending. The arrow of a lost message ends after 20 to 90 % of its length. */
@@ -244,7 +249,7 @@ export function buildMessageArrows({ messages }: RunSegment): readonly MessageAr
         message,
         sentAt,
         arrivesAt,
-        reach: lost === undefined ? 1 : Math.min(0.9, Math.max(0.2, drawnFraction)),
+        drawnFraction: lost === undefined ? 1 : Math.min(0.9, Math.max(0.2, drawnFraction)),
       };
     })
     .sort((a, b) => a.sentAt - b.sentAt);

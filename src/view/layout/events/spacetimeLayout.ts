@@ -19,15 +19,15 @@ interface TimeZoom {
 
 interface LayoutInput {
   readonly scale: TimeScale;
-  readonly zoomed: TimeZoom;
+  readonly zoom: TimeZoom;
   readonly direction: TimeDirection;
   /** Visible length of the timeline in pixels. */
   readonly length: number;
   readonly lines: ReadonlyMap<Address, number>;
-  /** Arrows in order of sending. `longest` is the longest travel time of an arrow in microseconds. */
+  /** Arrows in order of sending. `longestTravel` is the longest travel time of an arrow in microseconds. */
   readonly arrows: readonly MessageArrow[];
-  readonly longest: number;
-  readonly stretches: readonly LifelineInterval[];
+  readonly longestTravel: number;
+  readonly intervals: readonly LifelineInterval[];
   readonly events: readonly ChronicleEvent[];
 }
 
@@ -40,11 +40,11 @@ export interface PositionedArrow {
 
 export interface PositionedEvent {
   readonly event: ChronicleEvent;
-  readonly at: Point;
+  readonly point: Point;
 }
 
 export interface PositionedInterval {
-  readonly stretch: LifelineInterval;
+  readonly interval: LifelineInterval;
   readonly from: Point;
   readonly to: Point;
 }
@@ -55,11 +55,11 @@ export interface SpacetimeLayout {
   /** The first and the last visible time, in virtual microseconds. */
   readonly from: number;
   readonly to: number;
-  readonly along: (at: number) => number;
+  readonly timeOffsetOf: (at: number) => number;
   readonly instantAt: (timeOffset: number) => number;
-  readonly stretches: readonly PositionedInterval[];
+  readonly intervals: readonly PositionedInterval[];
   /** The lines of clients, which have no changing state. */
-  readonly quietLines: readonly { readonly from: Point; readonly to: Point }[];
+  readonly clientLines: readonly { readonly from: Point; readonly to: Point }[];
   readonly arrows: readonly PositionedArrow[];
   /** Commands, and events that have a description. */
   readonly events: readonly PositionedEvent[];
@@ -91,23 +91,23 @@ function shortenToAvoidLines(lines: Iterable<number>, a: number, b: number, draw
 }
 
 export function layoutSpacetime(input: LayoutInput): SpacetimeLayout {
-  const { scale, zoomed, direction, length, lines, arrows, longest, stretches, events } = input;
-  const timeOffsetOf = (at: number) => scale.placeOf(at) * zoomed.pixels + zoomed.offset;
-  const instant = (pixel: number) => scale.instantOf((pixel - zoomed.offset) / zoomed.pixels);
+  const { scale, zoom, direction, length, lines, arrows, longestTravel, intervals, events } = input;
+  const timeOffsetOf = (at: number) => scale.positionOf(at) * zoom.pixels + zoom.offset;
+  const instant = (pixel: number) => scale.timeOf((pixel - zoom.offset) / zoom.pixels);
   const [from, to] = [instant(0), instant(length)];
   const [first, last] = [instant(-OVERSCAN_PX), instant(length + OVERSCAN_PX)];
   const point = (at: number, lineOffset: number) => orientPoint(direction, timeOffsetOf(at), lineOffset);
-  const positionedIntervals = stretches.flatMap((interval): PositionedInterval[] => {
-    const lineOffset = lines.get(interval.who);
+  const positionedIntervals = intervals.flatMap((interval): PositionedInterval[] => {
+    const lineOffset = lines.get(interval.address);
     if (lineOffset === undefined || interval.to < first || interval.from > last) return [];
     const [startAt, endAt] = [Math.max(interval.from, first), Math.min(interval.to, last)];
-    return [{ stretch: interval, from: point(startAt, lineOffset), to: point(endAt, lineOffset) }];
+    return [{ interval, from: point(startAt, lineOffset), to: point(endAt, lineOffset) }];
   });
-  const positionedArrows = arrowsWithin(arrows, longest, first, last).flatMap((arrow): PositionedArrow[] => {
+  const positionedArrows = arrowsWithin(arrows, longestTravel, first, last).flatMap((arrow): PositionedArrow[] => {
     const { message, sentAt, arrivesAt } = arrow;
     const [a, b] = [lines.get(message.from), lines.get(message.to)];
     if (a === undefined || b === undefined) return [];
-    const drawnFraction = arrow.reach < 1 ? shortenToAvoidLines(lines.values(), a, b, arrow.reach) : 1;
+    const drawnFraction = arrow.drawnFraction < 1 ? shortenToAvoidLines(lines.values(), a, b, arrow.drawnFraction) : 1;
     const [startOffset, endOffset] = [timeOffsetOf(sentAt), timeOffsetOf(arrivesAt)];
     const to = orientPoint(
       direction,
@@ -120,17 +120,17 @@ export function layoutSpacetime(input: LayoutInput): SpacetimeLayout {
     direction,
     from,
     to,
-    along: timeOffsetOf,
+    timeOffsetOf,
     instantAt: instant,
-    stretches: positionedIntervals,
-    quietLines: [...lines].flatMap(([address, lineOffset]) =>
+    intervals: positionedIntervals,
+    clientLines: [...lines].flatMap(([address, lineOffset]) =>
       isClient(address) ? [{ from: point(Math.max(0, first), lineOffset), to: point(last, lineOffset) }] : [],
     ),
     arrows: positionedArrows,
     events: eventsWithin(events, first, last).flatMap((event): PositionedEvent[] => {
       if (event.facts.length === 0 && event.id > 0) return [];
-      const lineOffset = event.who === undefined ? CLUSTER_COMMAND_OFFSET_PX : lines.get(event.who);
-      return lineOffset === undefined ? [] : [{ event, at: point(event.at, lineOffset) }];
+      const lineOffset = event.actor === undefined ? CLUSTER_COMMAND_OFFSET_PX : lines.get(event.actor);
+      return lineOffset === undefined ? [] : [{ event, point: point(event.at, lineOffset) }];
     }),
   };
 }
@@ -154,7 +154,7 @@ const HIT_RADIUS_PX = { event: 12, arrow: 7 };
 export function hitTestDiagram(layout: SpacetimeLayout, point: Point, radiusScale = 1): DiagramHit | undefined {
   let nearestHit: DiagramHit | undefined;
   let minDistance = HIT_RADIUS_PX.event * radiusScale;
-  for (const { event, at } of layout.events) {
+  for (const { event, point: at } of layout.events) {
     const distance = Math.hypot(at.x - point.x, at.y - point.y);
     if (distance < minDistance) [minDistance, nearestHit] = [distance, { kind: "event", event }];
   }

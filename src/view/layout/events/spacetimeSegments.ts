@@ -27,8 +27,8 @@ function messagesOverlapping(
 }
 
 /** The replicas at the beginning of `earlier`, and those that join in `later`. */
-function withNewcomers(earlier: RunSegment, later: RunSegment): RunSegment["beginning"] {
-  return [...earlier.beginning, ...later.beginning.slice(earlier.beginning.length)];
+function withNewcomers(earlier: RunSegment, later: RunSegment): RunSegment["initialStates"] {
+  return [...earlier.initialStates, ...later.initialStates.slice(earlier.initialStates.length)];
 }
 
 /**
@@ -43,7 +43,7 @@ export function extendSegment(segment: RunSegment, chunk: Chronicle): RunSegment
     const extended = {
       ...segment,
       to: chunk.to,
-      beginning: initialStates,
+      initialStates,
       events,
       messages: mergeMessages(segment.messages, chunk.messages),
     };
@@ -51,22 +51,22 @@ export function extendSegment(segment: RunSegment, chunk: Chronicle): RunSegment
       ? dropOldestEvents(extended, events.length - MAX_SEGMENT_EVENTS)
       : extended;
   }
-  if (hasContent && chunk.to === segment.from && !chunk.isCut) {
+  if (hasContent && chunk.to === segment.from && !chunk.isTruncated) {
     const { from, controller } = chunk;
     const initialStates = withNewcomers(chunk, segment);
     const events = [...chunk.events, ...segment.events];
     const extended = {
       ...segment,
       from,
-      beginning: initialStates,
+      initialStates,
       controller,
       events,
       messages: mergeMessages(chunk.messages, segment.messages),
     };
     return events.length > MAX_SEGMENT_EVENTS ? dropNewestEvents(extended) : extended;
   }
-  const { from, to, beginning, controller, events, messages } = chunk;
-  return { from, to, beginning, controller, events, messages };
+  const { from, to, initialStates: beginning, controller, events, messages } = chunk;
+  return { from, to, initialStates: beginning, controller, events, messages };
 }
 
 function dropNewestEvents({ events, messages, ...rest }: RunSegment): RunSegment {
@@ -79,7 +79,9 @@ function dropOldestEvents(segment: RunSegment, count: number): RunSegment {
   const droppedEvents = segment.events.slice(0, count);
   const events = segment.events.slice(count);
   const from = events[0]?.at ?? segment.to;
-  const initialStates = segment.beginning.map((initialState) => droppedEvents.reduce(replicaStateAfter, initialState));
+  const initialStates = segment.initialStates.map((initialState) =>
+    droppedEvents.reduce(replicaStateAfter, initialState),
+  );
   const controller = segment.controller && {
     ...segment.controller,
     status: droppedEvents.reduce(controllerStatusAfter, segment.controller.status),
@@ -87,7 +89,7 @@ function dropOldestEvents(segment: RunSegment, count: number): RunSegment {
   return {
     ...segment,
     from,
-    beginning: initialStates,
+    initialStates,
     controller,
     events,
     messages: messagesOverlapping(segment.messages, from, segment.to),

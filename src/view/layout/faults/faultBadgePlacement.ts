@@ -35,7 +35,7 @@ export function placeFaultBadge(owner: ReplicaPosition, fit: StageFit, obstacles
   // The badge is opaque, so it covers a part of a partition line rather than lose its text.
   return anchorBox(
     candidates.find((candidate) => candidate.width >= FULL_TEXT_WIDTH && isBoxFree(candidate, obstacles)) ??
-      [...candidates, ...icons].find((candidate) => isBoxFree(candidate, { ...obstacles, walls: [] })) ??
+      [...candidates, ...icons].find((candidate) => isBoxFree(candidate, { ...obstacles, partitionLines: [] })) ??
       boxCentredAt({ x: owner.x + inwardSign * glyph.radius, y: owner.y }, ICON_SIZE),
   );
 }

@@ -58,8 +58,8 @@ export function computePartitionBoundary(
 ): PartitionBoundary | undefined {
   const sideOf = (address: Address) => partitionGroupIndex(groups, address);
   // The lines of clients in columns are not drawn.
-  const isClientLink = ({ from }: DrawnLink) => fit.shops.some(({ clientId }) => clientId === from);
-  const drawnLinks = fit.seating === "columns" ? links.filter((link) => !isClientLink(link)) : links;
+  const isClientLink = ({ from }: DrawnLink) => fit.clientPlacements.some(({ clientId }) => clientId === from);
+  const drawnLinks = fit.clientArrangement === "columns" ? links.filter((link) => !isClientLink(link)) : links;
   const isSevered = ({ from, to }: DrawnLink) => sideOf(from) !== sideOf(to);
   if (!links.some(isSevered)) return undefined;
   const severedLinks = drawnLinks.filter(isSevered);
@@ -69,8 +69,9 @@ export function computePartitionBoundary(
   const computeBand = (candidateFit: StageFit) =>
     continuousBoundary(sideOf, candidateFit, severedReplicaLinks, intactLinks, obstacles, width);
   // With few clients in columns, try to keep each on its own side of the line.
-  const hasFewColumnClients = fit.seating === "columns" && fit.shops.length < CLIENT_COLUMNS_THRESHOLD;
-  const fallbackBand = hasFewColumnClients ? computeBand({ ...fit, seating: "between" }) : undefined;
+  const hasFewColumnClients =
+    fit.clientArrangement === "columns" && fit.clientPlacements.length < CLIENT_COLUMNS_THRESHOLD;
+  const fallbackBand = hasFewColumnClients ? computeBand({ ...fit, clientArrangement: "between" }) : undefined;
   // The line runs between the regions' boxes if it can, and otherwise through them.
   const band =
     fit.shape === "row"
@@ -90,19 +91,22 @@ function continuousBoundary(
   { size }: Obstacles,
   widest: number,
 ): Omit<PartitionBoundary, "marks"> | undefined {
-  const intactPaths = intactLinks.map(({ to, path }) => ({ side: sideOf(to), pieces: flattenPath(path) }));
+  const intactPaths = intactLinks.map(({ to, path }) => ({ side: sideOf(to), segments: flattenPath(path) }));
   const isInterleaved = intactPaths.some((path) =>
-    intactPaths.some((otherPath) => path.side < otherPath.side && doSegmentsCross(path.pieces, otherPath.pieces)),
+    intactPaths.some((otherPath) => path.side < otherPath.side && doSegmentsCross(path.segments, otherPath.segments)),
   );
   if (severedReplicaLinks.length === 0 || isInterleaved) return undefined;
-  const { stands, cards, sizes, field } = fit;
-  const clientPlacements: readonly ClientPlacement[] = fit.seating === "columns" ? [] : fit.shops;
+  const { positions, cards, sizes, area } = fit;
+  const clientPlacements: readonly ClientPlacement[] = fit.clientArrangement === "columns" ? [] : fit.clientPlacements;
   const toSites = (side: number, points: readonly Point[]) => points.map(({ x, y }): VoronoiSite => ({ x, y, side }));
   // Add the corners, which evenly spaced samples could miss and the line would then clip.
   const outline = (box: Box) => [...cornersOf(box), ...pointsAlong([...cornersOf(box), box], SAMPLE_SPACING)];
   const sites = [
-    ...stands.flatMap((position) =>
-      toSites(sideOf(position.replicaId), pointsAround(position, (position.own ?? sizes).reach, SAMPLE_SPACING)),
+    ...positions.flatMap((position) =>
+      toSites(
+        sideOf(position.replicaId),
+        pointsAround(position, (position.ownSizes ?? sizes).outerRadius, SAMPLE_SPACING),
+      ),
     ),
     ...(fit.controller ? toSites(sideOf(CONTROLLER), outline(fit.controller)) : []),
     ...(fit.regionBoxes ?? []).flatMap(({ replicas, box }) => {
@@ -115,21 +119,23 @@ function continuousBoundary(
     ...clientPlacements.flatMap((client) =>
       toSites(sideOf(client.owner.replicaId), clientBoxes(client).flatMap(outline)),
     ),
-    ...intactPaths.flatMap(({ side, pieces }) =>
-      pieces.flatMap(({ a, b }) => toSites(side, pointsAlong([a, b], SAMPLE_SPACING))),
+    ...intactPaths.flatMap(({ side, segments }) =>
+      segments.flatMap(({ a, b }) => toSites(side, pointsAlong([a, b], SAMPLE_SPACING))),
     ),
   ];
   const step = Math.max(SAMPLE_SPACING, (size.width + size.height) / 250);
   // The line ends beyond the stage's edge, or just short of the client columns.
   const stage = inflateBox({ x: 0, y: 0, width: size.width, height: size.height }, 3 * step);
-  const frame = fit.seating === "columns" ? { ...stage, x: field.x + 4, width: field.width - 8 } : stage;
-  const { lines, room } = traceVoronoiBorder(sites, frame, step, widest / 2 + PARTITION_EDGE_WIDTH);
+  const frame = fit.clientArrangement === "columns" ? { ...stage, x: area.x + 4, width: area.width - 8 } : stage;
+  const { lines, clearance } = traceVoronoiBorder(sites, frame, step, widest / 2 + PARTITION_EDGE_WIDTH);
   const boundarySegments = lines.flatMap(segmentsOf);
-  const width = Math.min(widest, 2 * room - PARTITION_EDGE_WIDTH);
+  const width = Math.min(widest, 2 * clearance - PARTITION_EDGE_WIDTH);
   const isValid =
     width >= MIN_WIDTH &&
-    severedReplicaLinks.every(({ path }) => withPartitionCrossing(path, boundarySegments).wallAt !== undefined) &&
-    intactPaths.every(({ pieces }) => !doSegmentsCross(pieces, boundarySegments));
+    severedReplicaLinks.every(
+      ({ path }) => withPartitionCrossing(path, boundarySegments).partitionFraction !== undefined,
+    ) &&
+    intactPaths.every(({ segments }) => !doSegmentsCross(segments, boundarySegments));
   return isValid ? { lines, width } : undefined;
 }
 

@@ -10,9 +10,9 @@ export interface DrawnPartition {
   /** The two groups. The one with the lowest replica is first, and replicas come before clients. */
   readonly groups: readonly [readonly Address[], readonly Address[]];
   /** Keys of the links that the drawn line cuts. */
-  readonly crossed: ReadonlySet<string>;
+  readonly crossedLinkKeys: ReadonlySet<string>;
   /** The two groups as text: "r1 r2 c1 | r3 r4 r5". */
-  readonly words: string;
+  readonly groupsText: string;
 }
 
 /** Splits the cluster along the line through `a` and `b`. Returns undefined if it separates only clients, or nothing. */
@@ -20,7 +20,7 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
   const positions: readonly (readonly [Address, Point])[] = [
     ...layout.replicas.map((replica): [Address, Point] => [replica.replicaId, replica]),
     ...(layout.controller ? [[CONTROLLER, centreOf(layout.controller)] as const] : []),
-    ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.pill)]),
+    ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.clientBox)]),
   ];
   const isFirst = (point: Point) => crossProduct(a, b, point) > 0;
   const firstReplica = layout.replicas[0];
@@ -32,8 +32,8 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
   const crossedLinks = layout.links.filter(({ from, to }) => nearGroup.includes(from) !== nearGroup.includes(to));
   return {
     groups: [nearGroup, farGroup],
-    crossed: new Set(crossedLinks.map(({ from, to }) => undirectedLinkKey(from, to))),
-    words: [nearGroup, farGroup].map((group) => group.map(shownName).join(" ")).join("  |  "),
+    crossedLinkKeys: new Set(crossedLinks.map(({ from, to }) => undirectedLinkKey(from, to))),
+    groupsText: [nearGroup, farGroup].map((group) => group.map(shownName).join(" ")).join("  |  "),
   };
 }
 
@@ -45,6 +45,6 @@ export function withUndrawnClients(
   const undrawn = clients.filter(({ clientId }) => !groups.flat().includes(clientId));
   return groups.map((group) => [
     ...group,
-    ...undrawn.flatMap(({ clientId, home }) => (group.includes(home) ? clientId : [])),
+    ...undrawn.flatMap(({ clientId, homeReplica }) => (group.includes(homeReplica) ? clientId : [])),
   ]);
 }

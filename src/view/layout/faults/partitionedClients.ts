@@ -1,5 +1,5 @@
 /** Moves each client that a partition separates from its home replica next to a replica that it can reach. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { placeInColumns } from "../stage/clientColumns.ts";
 import type { StageFit } from "../stage/fitToViewport.ts";
@@ -15,26 +15,26 @@ import { partitionGroupIndex } from "./partitionGroups.ts";
 
 /** The reachable replicas in the order in which the client tries them, from its home on. Without any, only its home. */
 function reachableReplicas(
-  { clientId, home }: ClientHome,
+  { clientId, homeReplica }: ClientHome,
   fit: StageFit,
   groups: StageInput["groups"],
 ): readonly ReplicaPosition[] {
-  const from = findReplicaPosition(home, fit);
-  const ringPositions = fit.stands.filter((position) => position.own === undefined);
+  const from = findReplicaPosition(homeReplica, fit);
+  const ringPositions = fit.positions.filter((position) => position.ownSizes === undefined);
   const sameSidePositions = ringPositions.filter(
     ({ replicaId }) => partitionGroupIndex(groups, replicaId) === partitionGroupIndex(groups, clientId),
   );
   if (sameSidePositions.length === 0) return [from];
   return [
-    ...sameSidePositions.filter(({ replicaId }) => replicaId >= home),
-    ...sameSidePositions.filter(({ replicaId }) => replicaId < home),
+    ...sameSidePositions.filter(({ replicaId }) => replicaId >= homeReplica),
+    ...sameSidePositions.filter(({ replicaId }) => replicaId < homeReplica),
   ];
 }
 
 /** The replica that a client asks, or else the first that its retries will reach. */
 export function findAskedReplica(client: ClientHome, fit: StageFit, groups: StageInput["groups"]): ReplicaId {
   const reachable = reachableReplicas(client, fit, groups).map(({ replicaId }) => replicaId);
-  return reachable.find((id) => id === client.fallback) ?? reachable[0] ?? client.home;
+  return reachable.find((id) => id === client.fallback) ?? reachable[0] ?? client.homeReplica;
 }
 
 /** A client that does not fit on its own side stays by its home replica, with its link shown as disconnected. */
@@ -43,25 +43,27 @@ export function placeClientsForPartition(
   fit: StageFit,
   { clients, groups }: StageInput,
 ): readonly ClientPlacement[] {
-  if (fit.seating === "columns") {
+  if (fit.clientArrangement === "columns") {
     const assignmentOf = (client: ClientHome) => ({
       clientId: client.clientId,
-      owner: present(reachableReplicas(client, fit, groups)[0], "a replica for a client"),
+      owner: assertDefined(reachableReplicas(client, fit, groups)[0], "a replica for a client"),
     });
     return placeInColumns(size, clients.map(assignmentOf));
   }
-  let { shops } = fit;
+  let { clientPlacements } = fit;
   for (const client of clients) {
-    const placement = shops.find(({ clientId }) => clientId === client.clientId);
+    const placement = clientPlacements.find(({ clientId }) => clientId === client.clientId);
     const hosts = reachableReplicas(client, fit, groups);
     if (placement === undefined || hosts.includes(placement.owner)) continue;
-    const fitWithoutClient = { ...fit, shops: shops.filter((other) => other !== placement) };
+    const fitWithoutClient = { ...fit, clientPlacements: clientPlacements.filter((other) => other !== placement) };
     // Standing on the right side matters more than the reserved space for a followed item's caption.
-    const choices = fit.sizes.copy ? [fit.sizes, { ...fit.sizes, clientLabel: undefined }] : [fit.sizes];
+    const choices = fit.sizes.copySpace ? [fit.sizes, { ...fit.sizes, clientLabel: undefined }] : [fit.sizes];
     const newPlacement = choices
       .flatMap((sizes) => hosts.map((host) => placeClient(placement.clientId, host, { ...fitWithoutClient, sizes })))
       .find((candidate) => candidate !== undefined);
-    shops = shops.map((existing) => (existing === placement ? (newPlacement ?? placement) : existing));
+    clientPlacements = clientPlacements.map((existing) =>
+      existing === placement ? (newPlacement ?? placement) : existing,
+    );
   }
-  return shops;
+  return clientPlacements;
 }

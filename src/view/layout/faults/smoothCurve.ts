@@ -17,7 +17,7 @@ const RELAXATION_STEP = 1 / 16;
 /** Minimises the squared second differences by projected gradient descent with Nesterov's momentum. */
 export function smoothCurve(corridor: readonly CorridorPoint[]): readonly Point[] {
   const nodes = corridor.map((origin) => ({
-    home: origin,
+    origin,
     dx: 0,
     dy: 0,
     x: origin.x,
@@ -27,20 +27,20 @@ export function smoothCurve(corridor: readonly CorridorPoint[]): readonly Point[
   }));
   const chain = nodes.map((node, index) => ({
     node,
-    before: nodes[index - 1] ?? node,
-    after: nodes[index + 1] ?? node,
+    previous: nodes[index - 1] ?? node,
+    next: nodes[index + 1] ?? node,
   }));
   const innerNodes = chain.slice(1, -1);
   for (let round = 0; round < PASSES; round += 1) {
     const momentum = round / (round + 3);
-    for (const { node, before, after } of innerNodes) {
-      node.bendX = before.x - 2 * node.x + after.x;
-      node.bendY = before.y - 2 * node.y + after.y;
+    for (const { node, previous, next } of innerNodes) {
+      node.bendX = previous.x - 2 * node.x + next.x;
+      node.bendY = previous.y - 2 * node.y + next.y;
     }
-    for (const { node, before, after } of chain) {
-      const { x, y, slack, locksX, locksY } = node.home;
-      const dx = locksX ? 0 : node.x - x - RELAXATION_STEP * (before.bendX - 2 * node.bendX + after.bendX);
-      const dy = locksY ? 0 : node.y - y - RELAXATION_STEP * (before.bendY - 2 * node.bendY + after.bendY);
+    for (const { node, previous, next } of chain) {
+      const { x, y, slack, locksX, locksY } = node.origin;
+      const dx = locksX ? 0 : node.x - x - RELAXATION_STEP * (previous.bendX - 2 * node.bendX + next.bendX);
+      const dy = locksY ? 0 : node.y - y - RELAXATION_STEP * (previous.bendY - 2 * node.bendY + next.bendY);
       const length = Math.sqrt(dx * dx + dy * dy);
       const clampFactor = length > slack ? slack / length : 1;
       node.x = x + clampFactor * dx + momentum * (clampFactor * dx - node.dx);
@@ -49,5 +49,5 @@ export function smoothCurve(corridor: readonly CorridorPoint[]): readonly Point[
       node.dy = clampFactor * dy;
     }
   }
-  return nodes.map(({ home, dx, dy }) => ({ x: home.x + dx, y: home.y + dy }));
+  return nodes.map(({ origin, dx, dy }) => ({ x: origin.x + dx, y: origin.y + dy }));
 }

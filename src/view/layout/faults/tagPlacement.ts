@@ -54,7 +54,7 @@ export function placeTag(
 }
 
 export interface PartitionLabel extends Box {
-  readonly hasAge: boolean;
+  readonly showsAge: boolean;
   readonly textSize: number;
   /** The side of the box that faces the line. */
   readonly align: "start" | "center" | "end";
@@ -96,7 +96,7 @@ export function placePartitionLabel(
 ): PartitionLabel | undefined {
   const textSize = scope === "presented" || isTerse ? 13 : 15;
   const sizes = LABEL_WIDTHS_EM.map((em) => ({ width: Math.ceil(em * textSize), height: LABEL_HEIGHT }));
-  const obstaclesWithLines = { ...obstacles, walls: lines.flatMap(segmentsOf) };
+  const obstaclesWithLines = { ...obstacles, partitionLines: lines.flatMap(segmentsOf) };
   const spacious = {
     ...obstaclesWithLines,
     discs: obstacles.discs.map((disc) => ({ ...disc, radius: disc.radius + GLYPH_GAP })),
@@ -110,5 +110,5 @@ export function placePartitionLabel(
   if (box === undefined) return undefined;
   const [nearest = box] = lines.flat().sort((a, b) => distanceToBox(a, box) - distanceToBox(b, box));
   const align = nearest.x < box.x ? "start" : nearest.x > box.x + box.width ? "end" : "center";
-  return { ...box, textSize, align, hasAge: box.width === sizes[0]?.width };
+  return { ...box, textSize, align, showsAge: box.width === sizes[0]?.width };
 }

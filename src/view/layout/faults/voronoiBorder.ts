@@ -17,7 +17,7 @@ const SLACK_FRACTION = 0.8;
 export interface VoronoiBorder {
   readonly lines: readonly (readonly Point[])[];
   /** The least distance from a line to a site. */
-  readonly room: number;
+  readonly clearance: number;
 }
 
 /** Traces the border within `frame`, with points `step` apart and, where possible, `clearance` away from all sites. */
@@ -53,7 +53,7 @@ export function traceVoronoiBorder(
   const lines = edgesBetween(delaunay, sites)
     .flatMap((line) => clipToFrame(frame, pointsAlong(rotateToStartOutside(frame, line), step)))
     .map((line) => smoothCurve(line.map(toCorridorPoint)));
-  return { lines, room: Math.min(...lines.flat().map(clearanceAt)) };
+  return { lines, clearance: Math.min(...lines.flat().map(clearanceAt)) };
 }
 
 /** The Voronoi edges between cells of two sides, joined to lines. A line ends where three sides meet, or far outside. */

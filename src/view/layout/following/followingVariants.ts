@@ -1,11 +1,11 @@
 /** The display variants that reserve space for a followed item: a label on each card, and a caption for each client. */
 import {
+  BASE_VARIANT,
   type CopySpace,
   type DisplayVariant,
   LARGE_TEXT_SIZE,
   SMALL_TEXT_SIZE,
   type StageScope,
-  WORDS,
 } from "../stage/stageSizes.ts";
 
 const LARGE_COPY: CopySpace = { width: 232, height: 66, textSize: 24, isCompact: false };
@@ -14,26 +14,33 @@ const SMALL_COPY: CopySpace = { width: 132, height: 52, textSize: 17, isCompact:
 const TINY_COPY: CopySpace = { width: 100, height: 44, textSize: 15, isCompact: true };
 const NARROW_COPY: CopySpace = { ...TINY_COPY, width: 74 };
 
-const PLAIN_VARIANT = { ...WORDS, detail: "plain", clientLabel: { width: 108, height: 32 } } as const;
+const PLAIN_VARIANT = { ...BASE_VARIANT, detail: "plain", clientLabel: { width: 108, height: 32 } } as const;
 const ROOMY_VARIANT = { ...PLAIN_VARIANT, backlogLines: 1, clientLabel: { width: 124, height: 36 } } as const;
-const TERSE_VARIANT = { ...PLAIN_VARIANT, isTerse: true, hidesLog: true, least: 0.3 } as const;
-const LOG_ONLY_VARIANT = { ...TERSE_VARIANT, shows: "log", copy: TINY_COPY } as const;
+const TERSE_VARIANT = { ...PLAIN_VARIANT, isTerse: true, hidesLog: true, minScale: 0.3 } as const;
+const LOG_ONLY_VARIANT = { ...TERSE_VARIANT, visibleParts: "log", copySpace: TINY_COPY } as const;
 
 /** Ordered from most to least detailed. The log goes first, then the role, and then the space for the captions. */
 const WITH_LEADER: readonly DisplayVariant[] = [
-  { ...ROOMY_VARIANT, textSize: LARGE_TEXT_SIZE, copy: LARGE_COPY, least: 0.85, worth: 1.6 },
-  { ...ROOMY_VARIANT, textSize: 15, copy: MEDIUM_COPY, least: 0.7, worth: 1.25 },
-  { ...PLAIN_VARIANT, copy: MEDIUM_COPY, least: 0.65, worth: 1.2 },
-  { ...PLAIN_VARIANT, copy: SMALL_COPY, hidesLog: true, worth: 0.85 },
-  { ...TERSE_VARIANT, copy: SMALL_COPY, least: 0.5, worth: 0.66 },
-  { ...TERSE_VARIANT, copy: TINY_COPY, worth: 0.55 },
-  { ...LOG_ONLY_VARIANT, worth: 0.4 },
-  { ...LOG_ONLY_VARIANT, clientLabel: { width: 68, height: 46 }, worth: 0.38 },
-  { ...LOG_ONLY_VARIANT, copy: NARROW_COPY, clientLabel: { width: 68, height: 46 }, worth: 0.25 },
-  { ...LOG_ONLY_VARIANT, clientLabel: undefined, least: 0.24, worth: 0.15 },
-  { ...LOG_ONLY_VARIANT, copy: NARROW_COPY, clientLabel: undefined, least: 0.24, worth: 0.1 },
+  { ...ROOMY_VARIANT, textSize: LARGE_TEXT_SIZE, copySpace: LARGE_COPY, minScale: 0.85, score: 1.6 },
+  { ...ROOMY_VARIANT, textSize: 15, copySpace: MEDIUM_COPY, minScale: 0.7, score: 1.25 },
+  { ...PLAIN_VARIANT, copySpace: MEDIUM_COPY, minScale: 0.65, score: 1.2 },
+  { ...PLAIN_VARIANT, copySpace: SMALL_COPY, hidesLog: true, score: 0.85 },
+  { ...TERSE_VARIANT, copySpace: SMALL_COPY, minScale: 0.5, score: 0.66 },
+  { ...TERSE_VARIANT, copySpace: TINY_COPY, score: 0.55 },
+  { ...LOG_ONLY_VARIANT, score: 0.4 },
+  { ...LOG_ONLY_VARIANT, clientLabel: { width: 68, height: 46 }, score: 0.38 },
+  { ...LOG_ONLY_VARIANT, copySpace: NARROW_COPY, clientLabel: { width: 68, height: 46 }, score: 0.25 },
+  { ...LOG_ONLY_VARIANT, clientLabel: undefined, minScale: 0.24, score: 0.15 },
+  { ...LOG_ONLY_VARIANT, copySpace: NARROW_COPY, clientLabel: undefined, minScale: 0.24, score: 0.1 },
   // Only the accessible names are left.
-  { ...LOG_ONLY_VARIANT, shows: "nothing", copy: undefined, clientLabel: undefined, least: 0.18, worth: 0.0005 },
+  {
+    ...LOG_ONLY_VARIANT,
+    visibleParts: "nothing",
+    copySpace: undefined,
+    clientLabel: undefined,
+    minScale: 0.18,
+    score: 0.0005,
+  },
 ];
 
 /** Without a log, a second version is rare, and the label says more than the row of recent items. */
@@ -42,12 +49,12 @@ const LEADERLESS: readonly DisplayVariant[] = WITH_LEADER.map((variant) => ({
   hidesLog: true,
   backlogLines: 0,
   textSize: Math.min(variant.textSize, 15),
-  copy: variant.copy === LARGE_COPY ? { ...LARGE_COPY, width: MEDIUM_COPY.width } : variant.copy,
+  copySpace: variant.copySpace === LARGE_COPY ? { ...LARGE_COPY, width: MEDIUM_COPY.width } : variant.copySpace,
 }));
 
 const WITH_MARKS: readonly DisplayVariant[] = [
-  { ...PLAIN_VARIANT, detail: "full", hasNote: true, copy: MEDIUM_COPY, least: 0.65, worth: 6 },
-  { ...PLAIN_VARIANT, detail: "short", hasNote: true, copy: SMALL_COPY, worth: 3.5 },
+  { ...PLAIN_VARIANT, detail: "full", hasNote: true, copySpace: MEDIUM_COPY, minScale: 0.65, score: 6 },
+  { ...PLAIN_VARIANT, detail: "short", hasNote: true, copySpace: SMALL_COPY, score: 3.5 },
 ];
 
 export function listFollowingVariants(scope: StageScope, hasLeader: boolean): readonly DisplayVariant[] {

@@ -6,7 +6,7 @@ import type { StageSize } from "../stage/stageSizes.ts";
 
 interface LabelSlot extends Box {
   /** The position along the link, from 0 to 1. */
-  readonly share: number;
+  readonly fraction: number;
   /** The distance to the right of the link. */
   readonly offset: number;
 }
@@ -14,9 +14,9 @@ interface LabelSlot extends Box {
 /** The places where a label of one size fits on or beside one link. */
 export interface LabelTrack {
   readonly path: LinkPath;
-  readonly taken: Obstacles;
+  readonly obstacles: Obstacles;
   /** Those nearest to the link come first. */
-  readonly spots: readonly LabelSlot[];
+  readonly slots: readonly LabelSlot[];
 }
 
 const SLOT_SPACING_PX = 8;
@@ -30,7 +30,7 @@ function createSlot(path: LinkPath, size: StageSize, fraction: number, offset: n
   const { x, y } = headingOnPath(path, fraction);
   return {
     ...boxCentredAt(movePoint(pointOnPath(path, fraction), { x: -y, y: x }, offset), size),
-    share: fraction,
+    fraction,
     offset,
   };
 }
@@ -49,8 +49,8 @@ export function findLabelTrack(path: LinkPath, size: StageSize, end: number, obs
   const isLinkTooShort = slotsWithinLink.length === 0 || end * length < size.width;
   return {
     path,
-    taken: obstacles,
-    spots: isLinkTooShort
+    obstacles,
+    slots: isLinkTooShort
       ? [...slotsWithinLink, ...listSlots(-overhangFraction, end + overhangFraction)]
       : slotsWithinLink,
   };
@@ -58,19 +58,19 @@ export function findLabelTrack(path: LinkPath, size: StageSize, end: number, obs
 
 /** The label's box at `progress`, from 0 to 1, clear of `otherLabels`. Undefined if there is no space left. */
 export function placeOnTrack(
-  { path, taken, spots }: LabelTrack,
+  { path, obstacles, slots }: LabelTrack,
   progress: number,
   otherLabels: readonly Box[],
 ): Box | undefined {
-  const [first] = spots;
+  const [first] = slots;
   if (first === undefined) return undefined;
-  const last = spots[spots.findIndex(({ offset }) => offset !== first.offset) - 1] ?? first;
-  const idealSlot = createSlot(path, first, first.share + progress * (last.share - first.share), first.offset);
+  const last = slots[slots.findIndex(({ offset }) => offset !== first.offset) - 1] ?? first;
+  const idealSlot = createSlot(path, first, first.fraction + progress * (last.fraction - first.fraction), first.offset);
   const isClear = (box: Box): boolean => otherLabels.every((otherBox) => gapBetween(box, otherBox) >= 1);
-  if (isClear(idealSlot) && isBoxFree(idealSlot, taken)) return idealSlot;
+  if (isClear(idealSlot) && isBoxFree(idealSlot, obstacles)) return idealSlot;
   let bestSlot: LabelSlot | undefined;
   let minCost = Number.POSITIVE_INFINITY;
-  for (const slot of spots) {
+  for (const slot of slots) {
     const cost = distance(slot, idealSlot) + OFFSET_COST * Math.abs(slot.offset);
     if (cost < minCost && isClear(slot)) [bestSlot, minCost] = [slot, cost];
   }

@@ -14,15 +14,15 @@ export interface HistoryDot {
 /** An operation at its place in the sequence. */
 export interface SequenceStep extends HistoryDot {
   /** The value of a single replica after this step. A read is explained if it returned this value. */
-  readonly held: number;
+  readonly registerValue: number;
 }
 
-export function isOffBar({ bar, x }: HistoryDot): boolean {
+export function isDotOutsideBar({ bar, x }: HistoryDot): boolean {
   return x > bar.right;
 }
 
-export function isUnexplained({ bar, held }: SequenceStep): boolean {
-  return bar.operation.value !== held;
+export function isUnexplained({ bar, registerValue }: SequenceStep): boolean {
+  return bar.operation.value !== registerValue;
 }
 
 /** Moves a dot as close to `x` as it may go. Only a write without an outcome can leave its bar. */
@@ -41,11 +41,11 @@ export function centreDots(bars: readonly HistoryBar[]): readonly HistoryDot[] {
 export function applyDots(dots: readonly HistoryDot[], initial: number): readonly SequenceStep[] {
   let registerValue = initial;
   return dots
-    .filter((dot) => !isOffBar(dot))
+    .filter((dot) => !isDotOutsideBar(dot))
     .sort((a, b) => a.x - b.x)
     .map((dot) => {
       if (dot.bar.operation.kind === "write") registerValue = dot.bar.operation.value ?? registerValue;
-      return { ...dot, held: registerValue };
+      return { ...dot, registerValue };
     });
 }
 

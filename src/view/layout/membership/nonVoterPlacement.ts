@@ -39,47 +39,52 @@ const STRIP_WIDTHS = [70, 120, 190];
 /**
  * Candidate sizes, best first: with the ring's full labels, with one short label, then as reduced as the ring itself.
  */
-function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[] {
-  const { scope, scale, isTerse, shows } = ring;
-  const terse = STAGE_SCOPES[scope].forms.filter((variant) => variant.isTerse).slice(0, 1);
-  const forms = [...(isTerse || isSpent ? [] : [ring]), ...terse, ...(shows === "words" ? [] : [ring])];
-  const scales = SCALE_RATIOS[isSpent ? "retired" : "active"].map((ratio) =>
+function sizesFor({ isRetired }: NonVoter, ring: StageSizes): readonly StageSizes[] {
+  const { scope, scale, isTerse, visibleParts } = ring;
+  const terse = STAGE_SCOPES[scope].variants.filter((variant) => variant.isTerse).slice(0, 1);
+  const forms = [...(isTerse || isRetired ? [] : [ring]), ...terse, ...(visibleParts === "words" ? [] : [ring])];
+  const scales = SCALE_RATIOS[isRetired ? "retired" : "active"].map((ratio) =>
     Math.max(ratio * scale, Math.min(scale, MIN_SCALE)),
   );
   return forms.flatMap((variant) =>
     [...new Set(scales)].map((smaller) =>
       stageSizes(
         scope,
-        { ...variant, backlogLines: 0, copy: isSpent ? undefined : ring.copy },
+        { ...variant, backlogLines: 0, copySpace: isRetired ? undefined : ring.copySpace },
         smaller,
-        ring.showsIndex && !isSpent,
+        ring.showsIndex && !isRetired,
       ),
     ),
   );
 }
 
 /** The centres at which a glyph of this radius is free and outside the ring, the best first. */
-function listCentres({ near }: NonVoter, outerRadius: number, fit: StageFit, avoidsClients: boolean): readonly Point[] {
-  const { field, sizes, stands, links, cards, shops } = fit;
-  const ring = stands.filter(({ own }) => own === undefined);
+function listCentres(
+  { nearVoter }: NonVoter,
+  outerRadius: number,
+  fit: StageFit,
+  avoidsClients: boolean,
+): readonly Point[] {
+  const { area, sizes, positions, links, cards, clientPlacements } = fit;
+  const ring = positions.filter(({ ownSizes }) => ownSizes === undefined);
   const hull = convexHull([...ring, ...fit.controllerLinks.map(({ a }) => a)]);
-  const discs = stands.map((position) => replicaDisc(position, sizes));
-  const boxes = [...cards, ...shops.flatMap(clientBoxes)];
-  const lines = [...links, ...fit.controllerLinks, ...shops.map(clientLinkSegment)];
-  const nearbyVoter = ring.find(({ replicaId }) => replicaId === near);
-  const pills = shops.map(({ pill }) => inflateBox(pill, sizes.air));
-  const corner = { x: field.x + field.width, y: field.y + field.height };
+  const discs = positions.map((position) => replicaDisc(position, sizes));
+  const boxes = [...cards, ...clientPlacements.flatMap(clientBoxes)];
+  const lines = [...links, ...fit.controllerLinks, ...clientPlacements.map(clientLinkSegment)];
+  const nearbyVoter = ring.find(({ replicaId }) => replicaId === nearVoter);
+  const pills = clientPlacements.map(({ clientBox }) => inflateBox(clientBox, sizes.minGap));
+  const corner = { x: area.x + area.width, y: area.y + area.height };
   const candidates: (Point & { readonly cost: number })[] = [];
-  for (let x = corner.x - outerRadius - 1; x >= field.x + outerRadius; x -= GRID_STEP) {
-    for (let y = corner.y - outerRadius - 1; y >= field.y + outerRadius; y -= GRID_STEP) {
+  for (let x = corner.x - outerRadius - 1; x >= area.x + outerRadius; x -= GRID_STEP) {
+    for (let y = corner.y - outerRadius - 1; y >= area.y + outerRadius; y -= GRID_STEP) {
       const centre = { x, y };
       const nearest = Math.min(
         // Leave enough space between two glyphs to see a message.
-        ...discs.map((disc) => distance(disc, centre) - disc.radius - sizes.air),
+        ...discs.map((disc) => distance(disc, centre) - disc.radius - sizes.minGap),
         ...boxes.map((box) => distanceToBox(centre, box)),
         ...lines.map((line) => distanceToSegment(centre, line)),
       );
-      if (nearest < outerRadius + sizes.air || (ring.length > 2 && isInPolygon(hull, centre))) continue;
+      if (nearest < outerRadius + sizes.minGap || (ring.length > 2 && isInPolygon(hull, centre))) continue;
       if (
         avoidsClients &&
         ring.some((a) => pills.some((clientBox) => segmentIntersectsBox({ a, b: centre }, clientBox)))
@@ -88,7 +93,7 @@ function listCentres({ near }: NonVoter, outerRadius: number, fit: StageFit, avo
       // Penalise positions whose link to a voter runs under a card, since any voter may become leader.
       const blockedReplicas = ring.filter((a) => boxes.some((box) => segmentIntersectsBox({ a, b: centre }, box)));
       const blockedFraction = blockedReplicas.length / ring.length;
-      const distanceToEdge = Math.min(x - field.x, corner.x - x, y - field.y, corner.y - y);
+      const distanceToEdge = Math.min(x - area.x, corner.x - x, y - area.y, corner.y - y);
       const clearance = Math.min(nearest, 2 * distanceToEdge, 2.6 * outerRadius);
       const distanceCost = nearbyVoter === undefined ? 0.1 * distance(corner, centre) : distance(nearbyVoter, centre);
       candidates.push({ x, y, cost: 14 * outerRadius * blockedFraction - 2 * clearance + distanceCost });
@@ -100,27 +105,27 @@ function listCentres({ near }: NonVoter, outerRadius: number, fit: StageFit, avo
 /** Adds one non-voter to the layout. Returns undefined if it does not fit. */
 function placeNonVoter(fit: StageFit, nonVoter: NonVoter, avoidsClients: boolean): StageFit | undefined {
   for (const ownSizes of sizesFor(nonVoter, fit.sizes)) {
-    for (const { x, y } of listCentres(nonVoter, ownSizes.reach, fit, avoidsClients && !nonVoter.isSpent)) {
+    for (const { x, y } of listCentres(nonVoter, ownSizes.outerRadius, fit, avoidsClients && !nonVoter.isRetired)) {
       const position: ReplicaPosition = {
         replicaId: nonVoter.replicaId,
         x: Math.round(x),
         y: Math.round(y),
-        own: ownSizes,
+        ownSizes,
       };
-      const positions = [...fit.stands, position];
-      const card = placeCard(position, ownSizes.card, { ...fit, stands: positions });
-      if (card !== undefined) return { ...fit, stands: positions, cards: [...fit.cards, card] };
+      const positions = [...fit.positions, position];
+      const card = placeCard(position, ownSizes.card, { ...fit, positions });
+      if (card !== undefined) return { ...fit, positions, cards: [...fit.cards, card] };
     }
   }
   return undefined;
 }
 
-/** Adds all non-voters. Returns undefined if one does not fit, except that those marked `isSpent` may be omitted. */
+/** Adds all non-voters. Returns undefined if one does not fit, except that those marked `isRetired` may be omitted. */
 function placeAll(ring: StageFit, nonVoters: readonly NonVoter[], avoidsClients: boolean): StageFit | undefined {
   let fit = ring;
   for (const nonVoter of nonVoters) {
     const next = placeNonVoter(fit, nonVoter, avoidsClients);
-    if (next === undefined && !nonVoter.isSpent) return undefined;
+    if (next === undefined && !nonVoter.isRetired) return undefined;
     fit = next ?? fit;
   }
   return fit;
@@ -133,17 +138,17 @@ function placeOutsideRing(
   ring: StageFit,
   avoidsClients: boolean,
 ): StageFit | undefined {
-  const { outside = [] } = input;
-  const activeNonVoters = outside.filter(({ isSpent }) => !isSpent);
-  const fitWithSameRing = placeAll(ring, outside, avoidsClients) ?? placeAll(ring, activeNonVoters, avoidsClients);
+  const { nonVoters = [] } = input;
+  const activeNonVoters = nonVoters.filter(({ isRetired }) => !isRetired);
+  const fitWithSameRing = placeAll(ring, nonVoters, avoidsClients) ?? placeAll(ring, activeNonVoters, avoidsClients);
   if (fitWithSameRing !== undefined) return fitWithSameRing;
-  const dimension = size.width > 1.5 * size.height && ring.seating !== "columns" ? "width" : "height";
+  const dimension = size.width > 1.5 * size.height && ring.clientArrangement !== "columns" ? "width" : "height";
   for (const strip of STRIP_WIDTHS.filter((width) => 2 * width < size[dimension])) {
     const smaller = fitStretchedRing({ ...size, [dimension]: size[dimension] - strip }, input);
     // Columns of clients stand at the edges of the whole stage.
-    if (dimension === "width" && smaller.seating === "columns") continue;
-    const area = { ...smaller.field, [dimension]: smaller.field[dimension] + strip };
-    const fit = placeAll({ ...smaller, field: area }, activeNonVoters, avoidsClients);
+    if (dimension === "width" && smaller.clientArrangement === "columns") continue;
+    const area = { ...smaller.area, [dimension]: smaller.area[dimension] + strip };
+    const fit = placeAll({ ...smaller, area }, activeNonVoters, avoidsClients);
     if (fit !== undefined) return fit;
   }
   return undefined;
@@ -151,23 +156,26 @@ function placeOutsideRing(
 
 /** Adds the non-voting replicas of `input` to the layout `ring`. */
 export function withNonVoters(size: StageSize, input: StageInput, ring: StageFit): StageFit {
-  const { outside = [] } = input;
+  const { nonVoters = [] } = input;
   // A message that passed through a client would appear to come from it.
   const fit = placeOutsideRing(size, input, ring, true) ?? placeOutsideRing(size, input, ring, false);
   if (fit !== undefined) return fit;
   // If no strip is wide enough, put the joining replicas on the ring straight away.
-  const replicaIds = [...input.ring, ...outside.flatMap(({ replicaId, isSpent }) => (isSpent ? [] : replicaId))];
-  return fitStretchedRing(size, { ...input, far: [], ring: replicaIds.sort((a, b) => a - b) });
+  const replicaIds = [...input.ring, ...nonVoters.flatMap(({ replicaId, isRetired }) => (isRetired ? [] : replicaId))];
+  return fitStretchedRing(size, { ...input, distantReplicas: [], ring: replicaIds.sort((a, b) => a - b) });
 }
 
 /** Links from the leader to the non-voters, except those that are removed and down. */
-export function listNonVoterLinks({ stands }: StageFit, { feeder, outside = [] }: StageInput): StageFit["links"] {
-  const a = stands.find(({ replicaId }) => replicaId === feeder);
+export function listNonVoterLinks(
+  { positions }: StageFit,
+  { catchUpSource, nonVoters = [] }: StageInput,
+): StageFit["links"] {
+  const a = positions.find(({ replicaId }) => replicaId === catchUpSource);
   const isActiveNonVoter = (b: ReplicaPosition) =>
-    outside.some(({ replicaId, isSpent }) => replicaId === b.replicaId && !isSpent);
+    nonVoters.some(({ replicaId, isRetired }) => replicaId === b.replicaId && !isRetired);
   return a === undefined
     ? []
-    : stands.flatMap((b) =>
-        b.own && b !== a && isActiveNonVoter(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
+    : positions.flatMap((b) =>
+        b.ownSizes && b !== a && isActiveNonVoter(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
       );
 }

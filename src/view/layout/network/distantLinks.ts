@@ -1,6 +1,6 @@
 /** Computes the latency of links to distant replicas and between regions, and positions their labels. */
 import { type Address, isClient } from "../../../base/ids.ts";
-import { after, ZERO } from "../../../base/units.ts";
+import { addTime, ZERO } from "../../../base/units.ts";
 import { type Box, centreOf } from "../geometry.ts";
 import type { RegionBox } from "../stage/fitToViewport.ts";
 import { type Obstacles, withBoxes } from "../stage/freeSpace.ts";
@@ -14,37 +14,42 @@ const MAX_LABELS_PER_REPLICA = 2;
 /** Adds the links of distant replicas to `knownLabels`. The shortest links that have space get a label. */
 export function withDistantLinks(
   links: readonly DrawnLink[],
-  { far = [], clients }: StageInput,
+  { distantReplicas = [], clients }: StageInput,
   knownLabels: DistanceLabels,
 ): DistanceLabels {
-  if (far.length === 0) return knownLabels;
-  const overridesByLink = new Map(knownLabels.distant);
-  let { taken } = knownLabels;
-  const replicaAt = (end: Address) => (isClient(end) ? clients.find(({ clientId }) => clientId === end)?.home : end);
+  if (distantReplicas.length === 0) return knownLabels;
+  const overridesByLink = new Map(knownLabels.overridesByLink);
+  let { obstacles } = knownLabels;
+  const replicaAt = (end: Address) =>
+    isClient(end) ? clients.find(({ clientId }) => clientId === end)?.homeReplica : end;
   const labelledAddresses: Address[] = [];
   for (const link of links.toSorted((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
     const endReplicas = [replicaAt(link.from), replicaAt(link.to)];
     const distantEnds =
-      endReplicas[0] === endReplicas[1] ? [] : far.filter(({ replicaId }) => endReplicas.includes(replicaId));
+      endReplicas[0] === endReplicas[1]
+        ? []
+        : distantReplicas.filter(({ replicaId }) => endReplicas.includes(replicaId));
     if (distantEnds.length === 0) continue;
-    const extraLatency = distantEnds.reduce((sum, { distance }) => after(sum, distance), ZERO);
+    const extraLatency = distantEnds.reduce((sum, { extraLatency: distance }) => addTime(sum, distance), ZERO);
     const existing = overridesByLink.get(link);
     const needsLabel = distantEnds.some(
       ({ replicaId }) => labelledAddresses.filter((id) => id === replicaId).length < MAX_LABELS_PER_REPLICA,
     );
     const box =
-      needsLabel && existing?.tellsGap !== true && !isClient(link.from) ? placeLinkLabel(link.path, taken) : undefined;
+      needsLabel && existing?.showsRegionRoundTrip !== true && !isClient(link.from)
+        ? placeLinkLabel(link.path, obstacles)
+        : undefined;
     if (box !== undefined) labelledAddresses.push(...distantEnds.map(({ replicaId }) => replicaId));
-    taken = withBoxes(taken, [box]);
-    const showsLatency = box !== undefined || existing?.tellsGap === true;
+    obstacles = withBoxes(obstacles, [box]);
+    const showsLatency = box !== undefined || existing?.showsRegionRoundTrip === true;
     overridesByLink.set(link, {
       ...existing,
-      extra: extraLatency,
-      tellsFar: showsLatency,
-      ...(box && { labelAt: centreOf(box), hasRateRoom: false }),
+      extraLatency,
+      showsLatency,
+      ...(box && { labelCentre: centreOf(box), hasRoomForRate: false }),
     });
   }
-  return { distant: overridesByLink, taken };
+  return { overridesByLink, obstacles };
 }
 
 function listBorders(box: Box): readonly Box[] {
@@ -67,23 +72,28 @@ export function placeRegionDistances(
   const overridesByLink = new Map<DrawnLink, Partial<LinkLayout>>();
   const boxes = regions.map(({ box }) => box);
   let obstacles = initialObstacles;
-  for (const { between, roundTrip: gap } of members.gaps ?? []) {
+  for (const { between, roundTrip: regionRoundTrip } of members.regionRoundTrips ?? []) {
     const regionMembers = between.map((regionIndex) => new Set<Address>(members.regions?.[regionIndex]?.replicas));
     const joiningLinks = links.filter(({ from, to }) =>
       regionMembers.every((region) => region.has(from) || region.has(to)),
     );
     joiningLinks.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path));
-    for (const link of joiningLinks) overridesByLink.set(link, { gap });
+    for (const link of joiningLinks) overridesByLink.set(link, { regionRoundTrip });
     let labelBox: Box | undefined;
     for (const avoidedBoxes of [boxes, boxes.flatMap(listBorders), []]) {
       for (const link of joiningLinks) {
         if (labelBox !== undefined) break;
         labelBox = placeLinkLabel(link.path, withBoxes(obstacles, avoidedBoxes));
         if (labelBox)
-          overridesByLink.set(link, { gap, tellsGap: true, labelAt: centreOf(labelBox), hasRateRoom: false });
+          overridesByLink.set(link, {
+            regionRoundTrip,
+            showsRegionRoundTrip: true,
+            labelCentre: centreOf(labelBox),
+            hasRoomForRate: false,
+          });
       }
     }
     obstacles = withBoxes(obstacles, [labelBox]);
   }
-  return { distant: overridesByLink, taken: obstacles };
+  return { overridesByLink, obstacles };
 }

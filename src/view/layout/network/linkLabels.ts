@@ -8,27 +8,27 @@ import { type DrawnLink, type LinkPath, pointOnPath } from "./linkPaths.ts";
 /** A link and the position of its label. */
 export interface LinkLayout extends DrawnLink, LabelledLink {
   /** Usual round trip between the regions of the link's two ends; absent within a region. */
-  readonly gap?: Micros;
+  readonly regionRoundTrip?: Micros;
   /** True for the single link that shows the round trip between its two regions. */
-  readonly tellsGap?: boolean;
+  readonly showsRegionRoundTrip?: boolean;
   /** Latency added to the configured one because an endpoint is distant. */
-  readonly extra?: Micros;
+  readonly extraLatency?: Micros;
   /** Whether this link shows its latency. Only defined if an endpoint is distant. */
-  readonly tellsFar?: boolean;
+  readonly showsLatency?: boolean;
 }
 
 interface LabelledLink {
   /** Centre of the link's label. */
-  readonly labelAt: Point;
-  /** Whether a message rate shown at `labelAt` would be clear of all elements and links. */
-  readonly hasRateRoom: boolean;
+  readonly labelCentre: Point;
+  /** Whether a message rate shown at `labelCentre` would be clear of all elements and links. */
+  readonly hasRoomForRate: boolean;
 }
 
 /** Labels of long-distance links, which are placed before all other link labels. */
 export interface DistanceLabels {
-  readonly distant: ReadonlyMap<DrawnLink, Partial<LinkLayout>>;
+  readonly overridesByLink: ReadonlyMap<DrawnLink, Partial<LinkLayout>>;
   /** The obstacles on the stage, including these labels. */
-  readonly taken: Obstacles;
+  readonly obstacles: Obstacles;
 }
 
 /** Fits a label such as "70.5 ms". */
@@ -62,18 +62,21 @@ export function placeLinkLabel(path: LinkPath, obstacles: Obstacles, siblings: r
   return undefined;
 }
 
-/** Places every link's label clear of `taken`. */
-export function withLabels(links: readonly DrawnLink[], { distant, taken }: DistanceLabels): readonly LinkLayout[] {
+/** Places every link's label clear of `obstacles`. */
+export function withLabels(
+  links: readonly DrawnLink[],
+  { overridesByLink, obstacles }: DistanceLabels,
+): readonly LinkLayout[] {
   /** Labels placed so far, by sender. A replica's links are often slow together, so their labels must not overlap. */
   const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
     const siblings = labels.get(link.from) ?? [];
-    const box = placeLinkLabel(link.path, taken, siblings);
+    const box = placeLinkLabel(link.path, obstacles, siblings);
     if (box !== undefined) labels.set(link.from, [...siblings, box]);
     const labelCentre = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
     const hasRoomForRate =
-      box !== undefined && countLinksUnder(boxCentredAt(labelCentre, RATE_LABEL_SIZE), taken) === 0;
-    return { ...link, labelAt: labelCentre, hasRateRoom: hasRoomForRate, ...distant.get(link) };
+      box !== undefined && countLinksUnder(boxCentredAt(labelCentre, RATE_LABEL_SIZE), obstacles) === 0;
+    return { ...link, labelCentre, hasRoomForRate, ...overridesByLink.get(link) };
   });
 }
 
@@ -85,11 +88,11 @@ export function selectReadableRates<Link extends LabelledLink>(
   busyLinks: readonly Link[],
   labelledLinks: readonly LabelledLink[],
 ): ReadonlySet<Link> {
-  const labels = labelledLinks.map(({ labelAt }) => labelBox(labelAt));
+  const labels = labelledLinks.map(({ labelCentre }) => labelBox(labelCentre));
   const readable = new Set<Link>();
   for (const link of busyLinks) {
-    const box = boxCentredAt(link.labelAt, RATE_LABEL_SIZE);
-    if (!link.hasRateRoom || labels.some((label) => overlapArea(label, box) > 0)) continue;
+    const box = boxCentredAt(link.labelCentre, RATE_LABEL_SIZE);
+    if (!link.hasRoomForRate || labels.some((label) => overlapArea(label, box) > 0)) continue;
     labels.push(box);
     readable.add(link);
   }

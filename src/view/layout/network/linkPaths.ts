@@ -18,13 +18,13 @@ import {
   type Segment,
 } from "../geometry.ts";
 
-/** A path from `a` to `b`: a quadratic curve if there is a `control` point, otherwise a straight line. */
+/** A path from `a` to `b`: a quadratic curve if there is a `controlPoint` point, otherwise a straight line. */
 export interface LinkPath {
   readonly a: Point;
   readonly b: Point;
-  readonly control: Point | undefined;
+  readonly controlPoint: Point | undefined;
   /** Where a partition line crosses the path, from 0 to 1. Undefined if none does. */
-  readonly wallAt: number | undefined;
+  readonly partitionFraction: number | undefined;
 }
 
 /** A link between two replicas (`from` has the lower id), or from a client to the replica beside it. */
@@ -53,11 +53,11 @@ export function routeLink(
   isAllowed: (bentPath: LinkPath) => boolean,
 ): LinkPath {
   const [start, end] = [centreOfEnd(from), centreOfEnd(to)];
-  const pathThrough = (control: Point | undefined): LinkPath => ({
-    a: exitPoint(from, control ?? end, gap),
-    b: exitPoint(to, control ?? start, gap),
-    control,
-    wallAt: undefined,
+  const pathThrough = (controlPoint: Point | undefined): LinkPath => ({
+    a: exitPoint(from, controlPoint ?? end, gap),
+    b: exitPoint(to, controlPoint ?? start, gap),
+    controlPoint,
+    partitionFraction: undefined,
   });
   const clearanceOf = (path: LinkPath) =>
     Math.min(
@@ -69,12 +69,12 @@ export function routeLink(
   const { x, y } = direction(start, end);
   const inwardSign = crossProduct(start, end, centroid(discs)) < 0 ? -1 : 1;
   const bends = BEND_OFFSETS.flatMap((bend) => [inwardSign * bend, -inwardSign * bend]);
-  let best = { path: straightPath, air: clearanceOf(straightPath) };
+  let best = { path: straightPath, clearance: clearanceOf(straightPath) };
   for (const bend of bends) {
     const path = pathThrough(movePoint(midpoint(start, end), { x: -y, y: x }, bend));
     const clearance = clearanceOf(path);
-    if (clearance > best.air && isAllowed(path)) best = { path, air: clearance };
-    if (best.air === 0) break;
+    if (clearance > best.clearance && isAllowed(path)) best = { path, clearance };
+    if (best.clearance === 0) break;
   }
   return best.path;
 }
@@ -91,20 +91,24 @@ function exitPoint(end: Circle | Box, target: Point, gap: number): Point {
 }
 
 /** The point on a link's path at `fraction` of its length, from 0 to 1. */
-export function pointOnPath({ a, b, control }: LinkPath, fraction: number): Point {
-  if (control === undefined) return interpolatePoint(a, b, fraction);
-  return interpolatePoint(interpolatePoint(a, control, fraction), interpolatePoint(control, b, fraction), fraction);
+export function pointOnPath({ a, b, controlPoint }: LinkPath, fraction: number): Point {
+  if (controlPoint === undefined) return interpolatePoint(a, b, fraction);
+  return interpolatePoint(
+    interpolatePoint(a, controlPoint, fraction),
+    interpolatePoint(controlPoint, b, fraction),
+    fraction,
+  );
 }
 
 /** The direction in which messages travel, as a unit vector, at `fraction` of a link's path from 0 to 1. */
-export function headingOnPath({ a, b, control }: LinkPath, fraction: number): Point {
-  if (control === undefined) return direction(a, b);
-  return direction(interpolatePoint(a, control, fraction), interpolatePoint(control, b, fraction));
+export function headingOnPath({ a, b, controlPoint }: LinkPath, fraction: number): Point {
+  if (controlPoint === undefined) return direction(a, b);
+  return direction(interpolatePoint(a, controlPoint, fraction), interpolatePoint(controlPoint, b, fraction));
 }
 
 /** The length of a link's path in CSS pixels. */
 export function linkPathLength(path: LinkPath): number {
-  if (path.control === undefined) return distance(path.a, path.b);
+  if (path.controlPoint === undefined) return distance(path.a, path.b);
   let length = 0;
   for (let step = 0; step < LENGTH_SAMPLES; step += 1) {
     length += distance(pointOnPath(path, step / LENGTH_SAMPLES), pointOnPath(path, (step + 1) / LENGTH_SAMPLES));
@@ -112,18 +116,23 @@ export function linkPathLength(path: LinkPath): number {
   return length;
 }
 
-export function reversePath({ a, b, control, wallAt }: LinkPath): LinkPath {
-  return { a: b, b: a, control, wallAt: wallAt === undefined ? undefined : 1 - wallAt };
+export function reversePath({ a, b, controlPoint, partitionFraction }: LinkPath): LinkPath {
+  return {
+    a: b,
+    b: a,
+    controlPoint,
+    partitionFraction: partitionFraction === undefined ? undefined : 1 - partitionFraction,
+  };
 }
 
-/** Sets `wallAt` to the first point where a partition line crosses the path. */
+/** Sets `partitionFraction` to the first point where a partition line crosses the path. */
 export function withPartitionCrossing(path: LinkPath, partitionLines: readonly Segment[]): LinkPath {
   if (partitionLines.length === 0) return path;
   const segments = flattenPath(path);
   for (const [index, segment] of segments.entries()) {
     for (const line of partitionLines) {
       const fraction = intersectionFraction(segment, line);
-      if (fraction !== undefined) return { ...path, wallAt: (index + fraction) / segments.length };
+      if (fraction !== undefined) return { ...path, partitionFraction: (index + fraction) / segments.length };
     }
   }
   return path;
@@ -131,7 +140,7 @@ export function withPartitionCrossing(path: LinkPath, partitionLines: readonly S
 
 /** The path of a link as straight lines: one, or several that approximate a curve. */
 export function flattenPath(path: LinkPath): readonly Segment[] {
-  if (path.control === undefined) return [{ a: path.a, b: path.b }];
+  if (path.controlPoint === undefined) return [{ a: path.a, b: path.b }];
   return Array.from({ length: CURVE_SEGMENTS }, (_, index) => ({
     a: pointOnPath(path, index / CURVE_SEGMENTS),
     b: pointOnPath(path, (index + 1) / CURVE_SEGMENTS),

@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../base/formatTime.ts";
 import { type Address, isClient } from "../../../base/ids.ts";
-import { after, later, type Micros, micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, ZERO } from "../../../base/units.ts";
 import { type LinkQuality, linkQualityOverride, type NetworkConfig } from "../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { longestLatency, meanLatency, scaledLatency } from "../../../model/protocol/network/latency.ts";
@@ -10,20 +10,20 @@ import { partitionGroupIndex } from "../faults/partitionGroups.ts";
 
 interface DirectionState {
   /** Whether this direction is disconnected by a link fault rather than a partition. */
-  readonly cut: boolean;
+  readonly isDisconnected: boolean;
   /** Mean latency divided by the usual latency of the network. */
   readonly slowness: number;
   readonly latency: Micros;
   /** The share of lost messages if it is higher than the network's usual one, otherwise 0. */
-  readonly loss: number;
+  readonly lossRate: number;
 }
 
-/** The state of a link in both directions; `forth` is from its first end to its second. */
+/** The state of a link in both directions; `forward` is from its first end to its second. */
 export interface LinkState {
-  readonly forth: DirectionState;
-  readonly back: DirectionState;
+  readonly forward: DirectionState;
+  readonly backward: DirectionState;
   /** True when a partition separates the two ends of the link. */
-  readonly walled: boolean;
+  readonly isPartitioned: boolean;
 }
 
 type LinkStyle = "healthy" | "slow" | "lossy" | "cutForth" | "cutBack" | "cutBoth" | "walled";
@@ -43,10 +43,10 @@ export function linkState(
   const isPartitioned =
     frame.groups.length > 0 && partitionGroupIndex(frame.groups, from) !== partitionGroupIndex(frame.groups, to);
   const state = (a: Address, b: Address): DirectionState => ({
-    cut: !isPartitioned && isDisconnected(a, b),
+    isDisconnected: !isPartitioned && isDisconnected(a, b),
     ...deviationFromDefault(frame.config.network, a, b, gap, extraLatency),
   });
-  return { forth: state(from, to), back: state(to, from), walled: isPartitioned };
+  return { forward: state(from, to), backward: state(to, from), isPartitioned };
 }
 
 /** The mean latency of a link. If the mean is infinite, it is a latency that 999 of 1,000 messages do not exceed. */
@@ -61,14 +61,14 @@ function deviationFromDefault(
   to: Address,
   gap?: Micros,
   extraLatency = ZERO,
-): Omit<DirectionState, "cut"> {
+): Omit<DirectionState, "isDisconnected"> {
   const override = linkQualityOverride(network, from, to);
   const usualLatency = gap === undefined ? defaultLatency(network.quality) : micros(gap / 2);
-  if (override === undefined && extraLatency === 0) return { slowness: 1, latency: usualLatency, loss: 0 };
+  if (override === undefined && extraLatency === 0) return { slowness: 1, latency: usualLatency, lossRate: 0 };
   const { loss } = override ?? network.quality;
-  const latency = after(override === undefined ? usualLatency : defaultLatency(override), extraLatency);
+  const latency = addTime(override === undefined ? usualLatency : defaultLatency(override), extraLatency);
   const slowness = usualLatency > 0 ? latency / usualLatency : 1;
-  return { slowness, latency, loss: loss > network.quality.loss ? loss : 0 };
+  return { slowness, latency, lossRate: loss > network.quality.loss ? loss : 0 };
 }
 
 /** The quality of a link after its latency was multiplied by `factor`. */
@@ -78,20 +78,20 @@ export function withScaledLatency(quality: LinkQuality, factor: number): LinkQua
 
 /** Disconnection takes precedence over packet loss, and packet loss over delay. */
 export function linkStyle(state: LinkState): LinkStyle {
-  if (state.walled) return "walled";
-  if (state.forth.cut && state.back.cut) return "cutBoth";
-  if (state.forth.cut) return "cutForth";
-  if (state.back.cut) return "cutBack";
+  if (state.isPartitioned) return "walled";
+  if (state.forward.isDisconnected && state.backward.isDisconnected) return "cutBoth";
+  if (state.forward.isDisconnected) return "cutForth";
+  if (state.backward.isDisconnected) return "cutBack";
   if (worstLoss(state) > 0) return "lossy";
   return isSlow(state) ? "slow" : "healthy";
 }
 
 function worstLoss(state: LinkState): number {
-  return Math.max(state.forth.loss, state.back.loss);
+  return Math.max(state.forward.lossRate, state.backward.lossRate);
 }
 
 function worstSlowness(state: LinkState): number {
-  return Math.max(state.forth.slowness, state.back.slowness);
+  return Math.max(state.forward.slowness, state.backward.slowness);
 }
 
 function isSlow(state: LinkState): boolean {
@@ -102,7 +102,7 @@ interface LinkWithState {
   readonly from: Address;
   readonly state: LinkState;
   /** Present if an end is far away. */
-  readonly tellsFar?: boolean;
+  readonly showsLatency?: boolean;
 }
 
 /**
@@ -110,13 +110,14 @@ interface LinkWithState {
  * latency by their length. Next to them, dots would make the fastest link between replicas look like the worst.
  */
 export function createSolidLinkTest(links: readonly LinkWithState[]): (link: LinkWithState) => boolean {
-  if (links.every(({ tellsFar }) => tellsFar === undefined)) return () => false;
+  if (links.every(({ showsLatency }) => showsLatency === undefined)) return () => false;
   const minLatency = Math.min(...links.flatMap(({ from, state }) => (isClient(from) ? [] : maxLatency(state))));
-  return ({ from, state, tellsFar }) => tellsFar !== undefined || (!isClient(from) && maxLatency(state) === minLatency);
+  return ({ from, state, showsLatency }) =>
+    showsLatency !== undefined || (!isClient(from) && maxLatency(state) === minLatency);
 }
 
-function maxLatency({ forth, back }: LinkState): Micros {
-  return later(forth.latency, back.latency);
+function maxLatency({ forward, backward }: LinkState): Micros {
+  return maxTime(forward.latency, backward.latency);
 }
 
 /** The mean latency of the slower direction, such as "62 ms". */
@@ -134,10 +135,10 @@ export function linkLabel(state: LinkState): string {
 /** The state of a link in words, for screen readers. The labels name the senders of the two directions. */
 export function describeLinkState(state: LinkState, forwardLabel: string, backwardLabel: string): string {
   const phrases: string[] = [];
-  if (state.walled) phrases.push("blocked by the partition");
-  else if (state.forth.cut && state.back.cut) phrases.push("disconnected");
-  else if (state.forth.cut) phrases.push(`blocked from ${forwardLabel}`);
-  else if (state.back.cut) phrases.push(`blocked from ${backwardLabel}`);
+  if (state.isPartitioned) phrases.push("blocked by the partition");
+  else if (state.forward.isDisconnected && state.backward.isDisconnected) phrases.push("disconnected");
+  else if (state.forward.isDisconnected) phrases.push(`blocked from ${forwardLabel}`);
+  else if (state.backward.isDisconnected) phrases.push(`blocked from ${backwardLabel}`);
   if (isSlow(state)) phrases.push(`slow, ${formatMaxLatency(state)} one way`);
   if (worstLoss(state) > 0) phrases.push(`${round1(worstLoss(state) * 100)}% packet loss`);
   return phrases.length === 0 ? "healthy" : phrases.join(", ");

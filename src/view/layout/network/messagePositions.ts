@@ -16,7 +16,7 @@ export interface MessagePosition extends Point {
   /** Direction of travel as a unit vector. */
   readonly heading: Point;
   /** Distance in CSS pixels that the message has covered. Its tail must not be longer. */
-  readonly room: number;
+  readonly travelledPx: number;
 }
 
 /** How far a message has travelled at virtual time `now`, from 0 to 1. A lost message stops where it was dropped. */
@@ -36,14 +36,14 @@ function pathFraction(fraction: number, partitionFraction: number | undefined): 
 
 /** Returns a message's position and heading at virtual time `now`, offset to its own side of the link. */
 export function locateMessage(path: LinkPath, message: MessageFrame, now: number): MessagePosition {
-  const fraction = pathFraction(travelProgress(message, now), path.wallAt);
+  const fraction = pathFraction(travelProgress(message, now), path.partitionFraction);
   const point = pointOnPath(path, fraction);
   const heading = headingOnPath(path, fraction);
   return {
     x: point.x - heading.y * LANE_OFFSET,
     y: point.y + heading.x * LANE_OFFSET,
     heading,
-    room: linkPathLength(path) * fraction,
+    travelledPx: linkPathLength(path) * fraction,
   };
 }
 

@@ -11,9 +11,9 @@ import type { StageLayout } from "../stage/stageLayout.ts";
 
 /** An arc around the leader, clockwise from `from` to `to`. */
 interface QuorumArc {
-  /** How many replicas must store a write. `waits` is how long that takes, in microseconds. */
-  readonly copies: number;
-  readonly waits: number;
+  /** How many replicas must store a write. `quorumDelay` is how long that takes, in microseconds. */
+  readonly quorumSize: number;
+  readonly quorumDelay: number;
   readonly radius: number;
   readonly from: Point;
   readonly to: Point;
@@ -38,7 +38,7 @@ const MAX_GAP = 60;
 const TOUCH_TOLERANCE = 14;
 
 function touchesReplica({ replicas, sizes }: StageLayout, centre: Point, radius: number): boolean {
-  const edge = sizes.reach + sizes.linkGap;
+  const edge = sizes.outerRadius + sizes.linkGap;
   return replicas.some((replica) => Math.abs(distance(centre, replica) - edge - radius) <= TOUCH_TOLERANCE);
 }
 
@@ -56,11 +56,11 @@ export function layoutQuorumArc(
   const { mapScale: scale, sizes } = layout;
   const centre = layout.replicas.find(({ replicaId }) => replicaId === leader);
   const quorumSize = awaitedReplicas?.length ?? replicasToAcknowledge(config.cluster);
-  const voters = layout.replicas.flatMap(({ replicaId, own }) => (own === undefined ? [replicaId] : []));
+  const voters = layout.replicas.flatMap(({ replicaId, ownSizes }) => (ownSizes === undefined ? [replicaId] : []));
   const quorumDelay = replicationDelays(config, leader, awaitedReplicas ?? voters)[quorumSize - 1];
   if (scale === undefined || centre === undefined || quorumDelay === undefined || quorumDelay * scale < MIN_DISTANCE)
     return undefined;
-  const radius = sizes.reach + sizes.linkGap + quorumDelay * scale;
+  const radius = sizes.outerRadius + sizes.linkGap + quorumDelay * scale;
   if (!touchesReplica(layout, centre, radius)) return undefined;
   const pointAtAngle = (angle: number): Point => ({
     x: centre.x + radius * Math.cos(angle),
@@ -80,8 +80,8 @@ export function layoutQuorumArc(
           pointAtAngle(start + (span * step) / ARC_SEGMENTS),
         );
         const arc = {
-          copies: quorumSize,
-          waits: quorumDelay,
+          quorumSize,
+          quorumDelay,
           radius,
           from: pointAtAngle(start),
           to: pointAtAngle(start + span),
@@ -106,20 +106,20 @@ function labelCentre(end: Point, width: number, nextPoint: Point): Point {
 }
 
 function arcCost(
-  { taken, replicas, regions, sizes }: StageLayout,
+  { obstacles: taken, replicas, regions, sizes }: StageLayout,
   points: readonly Point[],
   label: Point,
   width: number,
 ): number {
   const box = boxCentredAt(label, { width, height: 22 });
   if (!isBoxFree(box, taken)) return COST_WEIGHTS.hidden;
-  const obstacles = { ...taken, walls: [], discs: [] };
+  const obstacles = { ...taken, partitionLines: [], discs: [] };
   if (points.some((point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), obstacles)))
     return COST_WEIGHTS.hidden;
   const measureGap = (point: Point): number => Math.min(...replicas.map((replica) => distance(replica, point)));
-  if (points.every((point) => measureGap(point) > sizes.reach + MAX_GAP)) return COST_WEIGHTS.hidden;
+  if (points.every((point) => measureGap(point) > sizes.outerRadius + MAX_GAP)) return COST_WEIGHTS.hidden;
   const coveredPoints = points.filter(
-    (point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), { ...taken, walls: [] }),
+    (point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), { ...taken, partitionLines: [] }),
   );
   // Prefer an arc close to a replica.
   const middle = points[ARC_SEGMENTS / 2] ?? label;

@@ -22,13 +22,16 @@ function enclose(boxes: readonly Box[]): Box {
 }
 
 /** The bounds of everything that belongs to the replicas of each region, and then to each replica without a region. */
-function measureContents(regions: readonly Region[], { stands, cards, shops, sizes }: StageArrangement): Box[] {
+function measureContents(
+  regions: readonly Region[],
+  { positions: stands, cards, clientPlacements, sizes }: StageArrangement,
+): Box[] {
   const withoutRegion = stands.filter(({ replicaId }) => !regions.some(({ replicas }) => replicas.includes(replicaId)));
   const measure = (positions: readonly ReplicaPosition[]): Box =>
     enclose([
-      ...positions.map(({ x, y }) => inflateBox({ x, y, width: 0, height: 0 }, sizes.reach)),
+      ...positions.map(({ x, y }) => inflateBox({ x, y, width: 0, height: 0 }, sizes.outerRadius)),
       ...cards.filter(({ owner }) => positions.includes(owner)),
-      ...shops.filter(({ owner }) => positions.includes(owner)).flatMap(clientBoxes),
+      ...clientPlacements.filter(({ owner }) => positions.includes(owner)).flatMap(clientBoxes),
     ]);
   return [
     ...regions.map(({ replicas }) => measure(stands.filter(({ replicaId }) => replicas.includes(replicaId)))),
@@ -54,20 +57,20 @@ function computeRegionBoxes(
   mayOverlap: boolean,
 ): RegionBox[] {
   const controller = fit.controller ? [fit.controller] : [];
-  const contents = measureContents(regions, mayOverlap ? { ...fit, cards: [], shops: [] } : fit);
+  const contents = measureContents(regions, mayOverlap ? { ...fit, cards: [], clientPlacements: [] } : fit);
   const areas = [...contents.map((box) => inflateBox(box, MARGIN_PX)), ...controller];
   const isClear = (box: Box, ownIndex: number): boolean =>
     encloses({ x: 0, y: 0, ...size }, box) &&
     areas.every((area, index) => index === ownIndex || gapBetween(area, box) >= MARGIN_PX);
   let obstacles: Obstacles = {
     size,
-    discs: fit.stands.map((position) => replicaDisc(position, fit.sizes)),
+    discs: fit.positions.map((position) => replicaDisc(position, fit.sizes)),
     boxes: [
       ...fit.cards,
-      ...fit.shops.flatMap(clientBoxes).map((box) => inflateBox(box, 2 * MARGIN_PX)),
+      ...fit.clientPlacements.flatMap(clientBoxes).map((box) => inflateBox(box, 2 * MARGIN_PX)),
       ...controller,
     ],
-    walls: [],
+    partitionLines: [],
     links: fit.links,
   };
   const titledRegions = regions.flatMap((region, index) => {
@@ -93,7 +96,7 @@ function computeRegionBoxes(
 /** Makes the search for a layout keep the regions' boxes apart. */
 export function createRegionFramer(size: StageSize, regions: readonly Region[]): RegionFramer {
   return {
-    allows: ({ replicaId }, box, arrangement) => {
+    isAllowed: ({ replicaId }, box, arrangement) => {
       const contents = measureContents(regions, arrangement);
       const ownContent = contents[regions.findIndex(({ replicas }) => replicas.includes(replicaId))];
       const grownContent = ownContent ? enclose([ownContent, box]) : box;
@@ -106,7 +109,11 @@ export function createRegionFramer(size: StageSize, regions: readonly Region[]):
       const regionBoxes = computeRegionBoxes(size, regions, fit, false);
       if (regionBoxes.length < regions.length) return undefined;
       // Non-voters and the clients that a partition moves are placed later, and only avoid the titles.
-      return { ...fit, regionBoxes, allows: (_, box) => regionBoxes.every(({ label }) => gapBetween(label, box) > 0) };
+      return {
+        ...fit,
+        regionBoxes,
+        isAllowed: (_, box) => regionBoxes.every(({ label }) => gapBetween(label, box) > 0),
+      };
     },
   };
 }

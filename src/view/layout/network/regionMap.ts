@@ -2,7 +2,7 @@
  * Lays out two or three regions with distances proportional to their round-trip times, so that all messages between
  * regions move at the same speed. More regions rarely fit in a plane, so they use the ring.
  */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { NetworkConfig, Region } from "../../../model/protocol/config/config.ts";
 import { type RegionRoundTrip, regionRoundTrips, roundTrip } from "../../../model/protocol/network/roundTrips.ts";
 import { type Box, boundsOf, centreOf, centroid, direction, distance, movePoint, type Point } from "../geometry.ts";
@@ -11,7 +11,7 @@ import type { StageSize, StageSizes } from "../stage/stageSizes.ts";
 
 export interface RegionMap {
   /** The replicas in the order of their ids. */
-  readonly stands: readonly ReplicaPosition[];
+  readonly positions: readonly ReplicaPosition[];
   /** Units for each microsecond of round trip, measured between the ends of a link. */
   readonly mapScale: number;
 }
@@ -62,12 +62,12 @@ export function layoutRegionMaps(
   const trips = gaps.map((gap) => gap.roundTrip);
   const ids = regions.flatMap(({ replicas }) => replicas);
   const minScale = Math.max(shortestLine(sizes) / Math.min(...trips), longestLine(sizes) / Math.max(...trips));
-  const maxScale = (Math.hypot(stage.width, stage.height) - 4 * sizes.reach) / Math.max(...trips);
-  const maps: { readonly places: readonly Point[]; readonly bounds: Box; readonly mapScale: number }[] = [];
+  const maxScale = (Math.hypot(stage.width, stage.height) - 4 * sizes.outerRadius) / Math.max(...trips);
+  const maps: { readonly points: readonly Point[]; readonly bounds: Box; readonly mapScale: number }[] = [];
   for (let mapScale = maxScale; mapScale >= minScale; mapScale *= SCALE_STEP) {
     const shape = layOutRegionsAtScale(sizes, regions, gaps, mapScale);
     const rotatedShapes = shape === undefined ? [] : candidateRotations(shape, stage.height > stage.width);
-    maps.push(...rotatedShapes.map((points) => ({ places: points, bounds: boundsOf(points), mapScale })));
+    maps.push(...rotatedShapes.map((points) => ({ points, bounds: boundsOf(points), mapScale })));
   }
   const offeredMaps = new Set<unknown>();
   return fields.flatMap((area) => {
@@ -75,13 +75,13 @@ export function layoutRegionMaps(
     const newMaps = fittingMaps
       .slice(0, CANDIDATES_PER_FIELD)
       .filter((map) => !offeredMaps.has(map) && offeredMaps.add(map));
-    return newMaps.map(({ places, bounds, mapScale }) => {
+    return newMaps.map(({ points, bounds, mapScale }) => {
       const [from, to] = [centreOf(bounds), centreOf(area)];
       const positions = ids.map((replicaId, index): ReplicaPosition => {
-        const { x, y } = present(places[index], "a place on the map");
+        const { x, y } = assertDefined(points[index], "a place on the map");
         return { replicaId, x: x + to.x - from.x, y: y + to.y - from.y };
       });
-      return { stands: positions.sort((a, b) => a.replicaId - b.replicaId), mapScale };
+      return { positions: positions.sort((a, b) => a.replicaId - b.replicaId), mapScale };
     });
   });
 }
@@ -93,7 +93,7 @@ function layOutRegionsAtScale(
   gaps: readonly RegionRoundTrip[],
   scale: number,
 ): readonly Point[] | undefined {
-  const edges = 2 * (sizes.reach + sizes.linkGap);
+  const edges = 2 * (sizes.outerRadius + sizes.linkGap);
   const wantedLengths = gaps.map((gap) => gap.roundTrip * scale + edges);
   let sides = wantedLengths;
   let shape: readonly (readonly Point[])[] | undefined;
@@ -152,8 +152,8 @@ function layOutRow(sizes: StageSizes, count: number, centres: readonly Point[], 
   const heading = direction({ x: 0, y: 0 }, attraction);
   const rowDirection = { x: -heading.y, y: heading.x };
   const step = Math.max(
-    2 * (sizes.reach + sizes.air + sizes.linkGap),
-    (sizes.isTerse ? sizes.card.width : sizes.card.height) + sizes.air + 1,
+    2 * (sizes.outerRadius + sizes.minGap + sizes.linkGap),
+    (sizes.isTerse ? sizes.card.width : sizes.card.height) + sizes.minGap + 1,
   );
   return Array.from({ length: count }, (_, index) => movePoint(centre, rowDirection, (index - (count - 1) / 2) * step));
 }

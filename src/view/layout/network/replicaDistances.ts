@@ -25,9 +25,9 @@ export function distanceStep(distance: number): number {
 export interface ReplicaDrag {
   readonly replicaId: ReplicaId;
   /** The extra latency that the replica gets if released here. */
-  readonly distance: Micros;
-  /** The pointer's position, and its signed offset from `distance` in steps. Undefined after release. */
-  readonly hand?: { readonly at: Point; readonly beyond: number } | undefined;
+  readonly extraLatency: Micros;
+  /** The pointer's position, and its signed offset from `extraLatency` in steps. Undefined after release. */
+  readonly pointer?: { readonly point: Point; readonly stepOffset: number } | undefined;
 }
 
 /** Mean one-way latency in microseconds to the nearest of `candidates`, ignoring `distance` commands. */
@@ -45,13 +45,13 @@ export function assignedDistance({ replicas }: Pick<Frame, "replicas">, id: Repl
 /** Mean one-way latency from the dragged replica to the nearest of `candidates`. */
 export function latencyToNearestReplica(
   frame: Pick<Frame, "replicas" | "config">,
-  { replicaId, distance }: ReplicaDrag,
+  { replicaId, extraLatency }: ReplicaDrag,
   candidates: readonly ReplicaId[],
 ): Micros {
   const latencies = candidates
     .filter((otherReplica) => otherReplica !== replicaId)
     .map((candidate) => roundTrip(frame.config.network, replicaId, candidate) / 2 + assignedDistance(frame, candidate));
-  return micros(distance + Math.min(...latencies));
+  return micros(extraLatency + Math.min(...latencies));
 }
 
 /** Adds the distances between regions, the distant replicas and the dragged replica to the layout input. */
@@ -68,12 +68,12 @@ export function withDistances(
       : [];
   const minLatency = Math.min(...latencies);
   const distantReplicas = frame.replicas.flatMap(({ replicaId, status }): readonly DistantReplica[] => {
-    const distance = replicaId === drag?.replicaId ? drag.distance : (status.conditions.distance ?? ZERO);
+    const extraLatency = replicaId === drag?.replicaId ? drag.extraLatency : (status.conditions.distance ?? ZERO);
     const ringIndex = isRing ? input.ring.indexOf(replicaId) : -1;
     const latency = latencies[ringIndex];
-    const step = ringIndex < 0 ? 0 : distanceStep(distance + (latency === undefined ? 0 : latency - minLatency));
-    return distance > 0 || step > 0 ? [{ replicaId, distance, step }] : [];
+    const step = ringIndex < 0 ? 0 : distanceStep(extraLatency + (latency === undefined ? 0 : latency - minLatency));
+    return extraLatency > 0 || step > 0 ? [{ replicaId, extraLatency, step }] : [];
   });
-  const dragged = drag?.hand && { replicaId: drag.replicaId, ...drag.hand };
-  return { ...input, gaps: distantRegionGaps(network, input.regions ?? []), far: distantReplicas, held: dragged };
+  const dragged = drag?.pointer && { replicaId: drag.replicaId, ...drag.pointer };
+  return { ...input, regionRoundTrips: distantRegionGaps(network, input.regions ?? []), distantReplicas, dragged };
 }

@@ -18,20 +18,20 @@ import { placeRegionsOnRing, ringOrder } from "./regionRing.ts";
 import { LAST_DISTANCE_STEP } from "./replicaDistances.ts";
 
 /**
- * `perStep` is the outward shift per distance step, in radii of a three-replica ring. `widest` is the maximum aspect
- * ratio.
+ * `perStep` is the outward shift per distance step, in radii of a three-replica ring. `maxAspectRatio` is the maximum
+ * aspect ratio.
  */
 interface Stretch {
   readonly perStep: number;
-  readonly widest: number;
+  readonly maxAspectRatio: number;
 }
 
 /** Candidate stretches, most visible first. */
 const STRETCHES: readonly Stretch[] = [
-  { perStep: 0.6, widest: 1 },
-  { perStep: 0.35, widest: 1 },
-  { perStep: 0.35, widest: 2 },
-  { perStep: 0.15, widest: 4 },
+  { perStep: 0.6, maxAspectRatio: 1 },
+  { perStep: 0.35, maxAspectRatio: 1 },
+  { perStep: 0.35, maxAspectRatio: 2 },
+  { perStep: 0.15, maxAspectRatio: 4 },
 ];
 
 /** Aspect ratio allowed when the distant replicas in a ring of three are at the sides, where width shows distance. */
@@ -58,7 +58,7 @@ function angleOffsets(radii: readonly number[]): readonly number[] {
 }
 
 /** Returns the largest ring in `area`, with each replica moved outwards by its entry in `steps`. */
-function stretchedRing(area: Box, steps: readonly number[], { perStep, widest }: Stretch): readonly Point[] {
+function stretchedRing(area: Box, steps: readonly number[], { perStep, maxAspectRatio }: Stretch): readonly Point[] {
   // In a denser ring, a smaller shift is enough to stand out.
   const isLargeCluster = steps.length > SMALL_CLUSTER_SIZE;
   const radii = steps.map((step) => 1 + step * perStep * (3 / steps.length) ** (isLargeCluster ? 1 : 0.5));
@@ -70,7 +70,8 @@ function stretchedRing(area: Box, steps: readonly number[], { perStep, widest }:
   const bounds = boundsOf(points);
   const scaleX = area.width / Math.max(1, bounds.width);
   const scaleY = Math.min(scaleX, area.height / bounds.height);
-  const aspectRatio = steps.length === 3 && steps[0] === 0 ? Math.max(widest, SIDEWAYS_ASPECT_RATIO) : widest;
+  const aspectRatio =
+    steps.length === 3 && steps[0] === 0 ? Math.max(maxAspectRatio, SIDEWAYS_ASPECT_RATIO) : maxAspectRatio;
   const [from, to] = [centreOf(bounds), centreOf(area)];
   return points.map(({ x, y }) => ({
     x: Math.round(to.x + (x - from.x) * Math.min(scaleX, aspectRatio * scaleY)),
@@ -124,10 +125,14 @@ function stretchedFit(
   steps: readonly number[],
   stretch?: Stretch | "toScale",
 ): StageFit {
-  const key = `${membersKey(size, { ...members, far: [] })} ${steps} ${JSON.stringify(stretch)}`;
+  const key = `${membersKey(size, { ...members, distantReplicas: [] })} ${steps} ${JSON.stringify(stretch)}`;
   const ring = ringOrder(members.ring, members.regions ?? []);
   const framer = members.regions?.length ? createRegionFramer(size, members.regions) : undefined;
-  const placers = { ringIn: chooseRingPlacer({ ...members, ring }, steps, stretch), mapsIn: layoutRegionMaps, framer };
+  const placers = {
+    placeRing: chooseRingPlacer({ ...members, ring }, steps, stretch),
+    layOutMaps: layoutRegionMaps,
+    framer,
+  };
   const fit = fitCache.get(key) ?? findBestFit(size, { ...members, ring }, placers);
   if (fitCache.size >= MAX_CACHED_FITS) fitCache.clear();
   fitCache.set(key, fit);
@@ -136,19 +141,20 @@ function stretchedFit(
 
 /** Whether `fit` shows everything that `baseFit` shows, without being much smaller. */
 function isComparableFit(fit: StageFit, baseFit: StageFit): boolean {
-  const normalizeArrangement = ({ seating }: StageFit) => (seating === "between" ? "beside" : seating);
+  const normalizeArrangement = ({ clientArrangement }: StageFit) =>
+    clientArrangement === "between" ? "beside" : clientArrangement;
   return (
-    fit.field.height <= baseFit.field.height + 2 * (baseFit.field.y - (baseFit.controller?.reservedHeight ?? 0)) &&
+    fit.area.height <= baseFit.area.height + 2 * (baseFit.area.y - (baseFit.controller?.reservedHeight ?? 0)) &&
     normalizeArrangement(fit) === normalizeArrangement(baseFit) &&
-    (fit.sizes.shows === "words" || fit.sizes.shows === baseFit.sizes.shows) &&
+    (fit.sizes.visibleParts === "words" || fit.sizes.visibleParts === baseFit.sizes.visibleParts) &&
     fit.sizes.scale >= MIN_SCALE_RATIO * baseFit.sizes.scale
   );
 }
 
 /** Lays out the members, with distant replicas moved away from the others. */
 export function fitStretchedRing(size: StageSize, members: StageMembers): StageFit {
-  const { ring, far = [] } = members;
-  const steps = ring.map((id) => far.find(({ replicaId }) => replicaId === id)?.step ?? 0);
+  const { ring, distantReplicas = [] } = members;
+  const steps = ring.map((id) => distantReplicas.find(({ replicaId }) => replicaId === id)?.step ?? 0);
   const baseFit = stretchedFit(size, members, []);
   if (steps.every((step) => step === 0) || ring.length < 3) return baseFit;
   // Moving two of three replicas outwards would only enlarge the triangle, and refitting it would undo that.
@@ -168,29 +174,31 @@ export function fitStretchedRing(size: StageSize, members: StageMembers): StageF
 
 /** Moves each replica to `newPositionOf(replica)`. Its card and clients follow, clamped to the stage. */
 function moveReplicas(fit: StageFit, newPositionOf: (position: ReplicaPosition) => Point): StageFit {
-  const { field } = fit;
-  const movedPositions = new Map(fit.stands.map((position) => [position, { ...position, ...newPositionOf(position) }]));
+  const { area } = fit;
+  const movedPositions = new Map(
+    fit.positions.map((position) => [position, { ...position, ...newPositionOf(position) }]),
+  );
   // A client may still stand by the reserved place of a replica that has left.
   const movedPositionOf = (position: ReplicaPosition) => movedPositions.get(position) ?? position;
   const moveWithOwner = <Moved extends Box>(box: Moved, owner: ReplicaPosition): Moved => ({
     ...box,
-    x: clampBetween(field.x, box.x + movedPositionOf(owner).x - owner.x, field.x + field.width - box.width),
-    y: clampBetween(field.y, box.y + movedPositionOf(owner).y - owner.y, field.y + field.height - box.height),
+    x: clampBetween(area.x, box.x + movedPositionOf(owner).x - owner.x, area.x + area.width - box.width),
+    y: clampBetween(area.y, box.y + movedPositionOf(owner).y - owner.y, area.y + area.height - box.height),
   });
   return {
     ...fit,
     regionBoxes: undefined,
-    stands: [...movedPositions.values()],
+    positions: [...movedPositions.values()],
     links: fit.links.map(({ a, b }) => ({ a: movedPositionOf(a), b: movedPositionOf(b) })),
     cards: fit.cards.map((card) => ({
       ...moveWithOwner(card, card.owner),
-      lower: moveWithOwner(card.lower, card.owner),
+      expandedBox: moveWithOwner(card.expandedBox, card.owner),
       owner: movedPositionOf(card.owner),
     })),
-    shops: fit.shops.map(({ clientId, owner, pill, label }) => ({
+    clientPlacements: fit.clientPlacements.map(({ clientId, owner, clientBox, label }) => ({
       clientId,
       owner: movedPositionOf(owner),
-      pill: moveWithOwner(pill, owner),
+      clientBox: moveWithOwner(clientBox, owner),
       label: label && moveWithOwner(label, owner),
     })),
   };
@@ -200,33 +208,39 @@ function moveReplicas(fit: StageFit, newPositionOf: (position: ReplicaPosition) 
  * Puts the dragged replica at the pointer, and interpolates the others towards the layout for the next distance step.
  */
 export function withDraggedReplica(size: StageSize, input: StageInput, fit: StageFit): StageFit {
-  const { held, far = [] } = input;
+  const { dragged: held, distantReplicas = [] } = input;
   if (held === undefined) return fit;
-  const { replicaId, at, beyond } = held;
-  const dragged = far.find((candidate) => candidate.replicaId === replicaId) ?? {
+  const { replicaId, point, stepOffset } = held;
+  const dragged = distantReplicas.find((candidate) => candidate.replicaId === replicaId) ?? {
     replicaId,
-    distance: ZERO,
+    extraLatency: ZERO,
     step: 0,
   };
-  const step = clampBetween(0, dragged.step + Math.sign(beyond), LAST_DISTANCE_STEP + 1);
+  const step = clampBetween(0, dragged.step + Math.sign(stepOffset), LAST_DISTANCE_STEP + 1);
   const next = fitStretchedRing(size, {
     ...input,
-    far: [...far.filter((candidate) => candidate !== dragged), { ...dragged, step }],
+    distantReplicas: [...distantReplicas.filter((candidate) => candidate !== dragged), { ...dragged, step }],
   });
-  const { field, sizes } = fit;
-  const { reach } = sizes;
+  const { area, sizes } = fit;
+  const { outerRadius } = sizes;
   return moveReplicas(fit, (position) => {
     if (position.replicaId === replicaId) {
-      return { x: clampBetween(reach, at.x, size.width - reach), y: clampBetween(reach, at.y, size.height - reach) };
+      return {
+        x: clampBetween(outerRadius, point.x, size.width - outerRadius),
+        y: clampBetween(outerRadius, point.y, size.height - outerRadius),
+      };
     }
-    const { x, y } = next.stands.find((candidate) => candidate.replicaId === position.replicaId) ?? position;
+    const { x, y } = next.positions.find((candidate) => candidate.replicaId === position.replicaId) ?? position;
     // Stop before the replica's card would leave the stage.
     const card = fit.cards.find(({ owner }) => owner === position) ?? { ...position, width: 0, height: 0 };
-    const [shiftLeft, shiftUp] = [field.x - card.x, field.y - card.y];
+    const [shiftLeft, shiftUp] = [area.x - card.x, area.y - card.y];
     return {
       x:
-        position.x + clampBetween(shiftLeft, Math.abs(beyond) * (x - position.x), shiftLeft + field.width - card.width),
-      y: position.y + clampBetween(shiftUp, Math.abs(beyond) * (y - position.y), shiftUp + field.height - card.height),
+        position.x +
+        clampBetween(shiftLeft, Math.abs(stepOffset) * (x - position.x), shiftLeft + area.width - card.width),
+      y:
+        position.y +
+        clampBetween(shiftUp, Math.abs(stepOffset) * (y - position.y), shiftUp + area.height - card.height),
     };
   });
 }

@@ -42,7 +42,7 @@ export class TrafficEstimator {
   }
 
   /** Resets all rates, because they are meaningless after a jump in time or in another run. */
-  forget(): void {
+  reset(): void {
     this.#rates.clear();
     this.#perRealSecond = 0;
     this.#longest = 0;
@@ -50,12 +50,12 @@ export class TrafficEstimator {
   }
 
   /** True when links should show numbers instead of single messages. */
-  get tooQuick(): boolean {
+  get isTooFast(): boolean {
     return this.#isTooFast;
   }
 
   /** Messages per virtual second on the busiest link. */
-  get most(): number {
+  get maxRate(): number {
     return Math.max(0, ...this.#rates.values());
   }
 

@@ -28,12 +28,12 @@ export function placeAnswerBadge(
   const replica = layout.replicas.find(({ replicaId }) => replicaId === answeringId);
   // Narrow cards come with short links, which the badge would hide.
   if (replica === undefined || layout.sizes.isNarrow) return undefined;
-  const statusIcons = layout.clients.map(({ pill }) => ({
-    ...inflateBox(pill, STATUS_ICON_OVERHANG),
+  const statusIcons = layout.clients.map(({ clientBox }) => ({
+    ...inflateBox(clientBox, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,
   }));
   const { countdowns = [], inSync } = layout;
-  const obstacles = withBoxes(layout.taken, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
+  const obstacles = withBoxes(layout.obstacles, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
   const glyph = replicaDisc(replica, layout.sizes);
   const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, obstacles));
   // The badge is easiest to read directly above its replica, even if it covers a link there.

@@ -22,13 +22,13 @@ export interface WantedLabels<Label extends ItemLabel> {
   readonly needsAreas: boolean;
 }
 
-export interface LabelRoom {
+export interface MapLabelSpace {
   readonly width: number;
   readonly height: number;
   /** Other texts that lie over the map. */
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** The scale of `MARK_RADIUS_PX`. */
-  readonly mark: number;
+  readonly markScale: number;
 }
 
 export interface ArrangedLabels<Label> {
@@ -41,12 +41,19 @@ function isFree(box: Box, occupiedBoxes: readonly Box[]): boolean {
 }
 
 /** A name that is in the way moves by one of `shifts` lines, or is left out. */
-function fitAreas(areas: readonly PlacedMapLabel[], labelArea: LabelRoom, shifts: readonly number[]): PlacedMapLabel[] {
+function fitAreas(
+  areas: readonly PlacedMapLabel[],
+  labelArea: MapLabelSpace,
+  shifts: readonly number[],
+): PlacedMapLabel[] {
   const keptLabels: PlacedMapLabel[] = [];
   for (const area of areas) {
     const freeBox = shifts
       .map((lines) => ({ ...area, y: area.y + lines * area.height }))
-      .find((box) => encloses({ ...labelArea, x: 0, y: 0 }, box) && isFree(box, [...labelArea.taken, ...keptLabels]));
+      .find(
+        (box) =>
+          encloses({ ...labelArea, x: 0, y: 0 }, box) && isFree(box, [...labelArea.occupiedBoxes, ...keptLabels]),
+      );
     if (freeBox !== undefined) keptLabels.push(freeBox);
   }
   return keptLabels;
@@ -66,19 +73,19 @@ function dedupeLabels<Label extends ItemLabel>(labels: readonly (Label | undefin
  */
 export function arrangeMapLabels<Label extends ItemLabel>(
   { cross, results, marked, hovered, areas, needsAreas }: WantedLabels<Label>,
-  area: LabelRoom,
+  area: MapLabelSpace,
 ): ArrangedLabels<Label> {
   const boxesAround = (point: Point | undefined, radius: number): readonly Box[] =>
-    point ? [boxCentredAt(point, { width: 2 * radius * area.mark, height: 2 * radius * area.mark })] : [];
+    point ? [boxCentredAt(point, { width: 2 * radius * area.markScale, height: 2 * radius * area.markScale })] : [];
   const placeLabels = (labels: readonly Label[], occupiedBoxes: readonly Box[]): readonly Box[] =>
-    labels[0] ? placeItemLabels(labels, cross ?? labels[0], { ...area, taken: occupiedBoxes }, area.mark) : [];
+    labels[0] ? placeItemLabels(labels, cross ?? labels[0], { ...area, occupiedBoxes }, area.markScale) : [];
   const occupiedBoxes = [
-    ...area.taken,
+    ...area.occupiedBoxes,
     ...boxesAround(cross, MARK_RADIUS_PX.cross),
     ...boxesAround(marked, MARK_RADIUS_PX.ring),
   ];
   const dots = results.flatMap((result) => boxesAround(result, MARK_RADIUS_PX.dot));
-  const areaLabels = needsAreas ? fitAreas(areas, { ...area, taken: occupiedBoxes }, [0, -0.5, 0.5, -1.1, 1.1]) : [];
+  const areaLabels = needsAreas ? fitAreas(areas, { ...area, occupiedBoxes }, [0, -0.5, 0.5, -1.1, 1.1]) : [];
   const persistentLabels = dedupeLabels([marked, ...results]);
   const preferredBoxes = placeLabels(persistentLabels, [...occupiedBoxes, ...areaLabels]);
   const items = dedupeLabels([hovered, ...persistentLabels]).flatMap((label) => {
@@ -100,5 +107,5 @@ export function arrangeMapLabels<Label extends ItemLabel>(
     return [{ ...label, box }];
   });
   if (!needsAreas) occupiedBoxes.push(...dots, ...boxesAround(hovered, MARK_RADIUS_PX.ring));
-  return { items, areas: fitAreas(needsAreas ? areaLabels : areas, { ...area, taken: occupiedBoxes }, [0]) };
+  return { items, areas: fitAreas(needsAreas ? areaLabels : areas, { ...area, occupiedBoxes }, [0]) };
 }

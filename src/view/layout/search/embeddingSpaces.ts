@@ -4,8 +4,8 @@ import type { Extent } from "./mapLayout.ts";
 
 /** The frames of the two spaces, in map units. */
 export interface EmbeddingSpaces {
-  readonly first: Extent;
-  readonly second: Extent;
+  readonly firstModel: Extent;
+  readonly secondModel: Extent;
 }
 
 /** As shares of the items' extent: the margin inside a frame, and the gap between the frames. */
@@ -22,17 +22,17 @@ export function separateSpaces(extent: Extent, isStacked: boolean): EmbeddingSpa
     bottom: extent.bottom + FRAME_MARGIN_FRACTION * height + y,
   });
   const paddedScale = 1 + 2 * FRAME_MARGIN_FRACTION;
-  const second = isStacked
+  const secondModel = isStacked
     ? shiftedExtent(0, (paddedScale + FRAME_GAP_FRACTIONS.below) * height)
     : shiftedExtent((paddedScale + FRAME_GAP_FRACTIONS.beside) * width, 0);
-  return { first: shiftedExtent(0, 0), second };
+  return { firstModel: shiftedExtent(0, 0), secondModel };
 }
 
-export function extentOfSpaces({ first, second }: EmbeddingSpaces): Extent {
-  return { left: first.left, top: first.top, right: second.right, bottom: second.bottom };
+export function extentOfSpaces({ firstModel, secondModel }: EmbeddingSpaces): Extent {
+  return { left: firstModel.left, top: firstModel.top, right: secondModel.right, bottom: secondModel.bottom };
 }
 
 /** The corresponding point in the other space. It is turned by half a circle, so that no space looks like a copy. */
-export function toOtherSpace({ first, second }: EmbeddingSpaces, { x, y }: Point): Point {
-  return { x: first.left + second.right - x, y: first.top + second.bottom - y };
+export function toOtherSpace({ firstModel, secondModel }: EmbeddingSpaces, { x, y }: Point): Point {
+  return { x: firstModel.left + secondModel.right - x, y: firstModel.top + secondModel.bottom - y };
 }

@@ -30,12 +30,12 @@ function kindOf(step: SearchPath["steps"][number], index: number, foundIds: Read
 }
 
 /** The picture in CSS pixels: a band for each layer, the uppermost first, and a mark for each node on the path. */
-export function layoutHnswDiagram({ layers, steps, found }: SearchPath, width: number) {
+export function layoutHnswDiagram({ layers, steps, foundIds }: SearchPath, width: number) {
   const [minScore = 0, maxScore = 1] = extent(steps, ({ score }) => score);
   const x = scaleLinear()
     .domain(minScore === maxScore ? [minScore - 1, maxScore] : [minScore, maxScore])
     .range([MARGIN_PX, width - MARGIN_PX]);
-  const answers = new Set(found);
+  const answers = new Set(foundIds);
   const topOf = (layer: number) => (layers.length - 1 - layer) * LAYER_HEIGHT;
   const marks = steps.map((step, index): LayerMark => {
     const top = topOf(step.layer);

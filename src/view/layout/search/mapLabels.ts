@@ -45,11 +45,11 @@ interface LabelArea {
   readonly width: number;
   readonly height: number;
   /** Boxes that names must not cover. */
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** Radius in pixels of the area that is coloured around each point. */
-  readonly reach: number;
+  readonly regionRadius: number;
   /** True if every category needs its name, even where it covers points. */
-  readonly isNeeded?: boolean;
+  readonly needsAllNames?: boolean;
 }
 
 /** The cost of a category's name in this box, where it may hide points; infinite when the position is impossible. */
@@ -65,7 +65,7 @@ function labelCost(
   // Two names in one line need more than a space between them, else they read as one.
   const paddingX = box.height / 2;
   const paddedBox = { x: box.x - paddingX, y: box.y - 3, width: box.width + 2 * paddingX, height: box.height + 6 };
-  if (isOutside || [...placedBoxes, ...area.taken].some((otherBox) => overlapArea(paddedBox, otherBox) > 0))
+  if (isOutside || [...placedBoxes, ...area.occupiedBoxes].some((otherBox) => overlapArea(paddedBox, otherBox) > 0))
     return Number.POSITIVE_INFINITY;
   let cost = 0;
   let [nearest, isOwn] = [Number.POSITIVE_INFINITY, false];
@@ -73,16 +73,16 @@ function labelCost(
     const gap = distanceToBox(point, box);
     if (gap < nearest) [nearest, isOwn] = [gap, point.kind === kind];
     if (gap < 7) cost += 60;
-    else if (gap < area.reach) cost += area.isNeeded === true ? 30 : 8;
+    else if (gap < area.regionRadius) cost += area.needsAllNames === true ? 30 : 8;
   }
   // Far from its points, or beside another category's points, the name would seem to belong to something else.
-  if (area.isNeeded === true) return cost + (isOwn ? 0 : 30);
-  return isOwn && nearest <= area.reach + paddingX ? cost : Number.POSITIVE_INFINITY;
+  if (area.needsAllNames === true) return cost + (isOwn ? 0 : 30);
+  return isOwn && nearest <= area.regionRadius + paddingX ? cost : Number.POSITIVE_INFINITY;
 }
 
 /**
- * Places each category's label near the median of its points. Omits a label that does not fit, unless `isNeeded` is
- * set.
+ * Places each category's label near the median of its points. Omits a label that does not fit, unless `needsAllNames`
+ * is set.
  */
 export function placeCategoryLabels(
   points: readonly CategoryPoint[],
@@ -93,7 +93,7 @@ export function placeCategoryLabels(
   for (const name of new Set(points.map(({ kind }) => kind))) {
     if (name === "") continue;
     const middle = geometricMedian(points.filter(({ kind }) => kind === name));
-    if (!(area.isNeeded === true || isCommonest(name, middle, points))) continue;
+    if (!(area.needsAllNames === true || isCommonest(name, middle, points))) continue;
     const { width, height } = sizeOf(name);
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (let direction = 0; direction < DIRECTIONS; direction += 1) {
@@ -109,7 +109,7 @@ export function placeCategoryLabels(
       }
     }
     if (best !== undefined) placedLabels.push({ ...best.box, name });
-    else if (area.isNeeded === true) {
+    else if (area.needsAllNames === true) {
       const box = { x: middle.x - width / 2, y: middle.y - height / 2, width, height };
       placedLabels.push({ ...clampToViewport(box, area.width, area.height), name });
     }
@@ -146,7 +146,7 @@ const Y_OFFSETS = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185, 225, 270, 320, 375,
 export function placeItemLabels(
   points: readonly LabelledPoint[],
   middle: Point,
-  { width, height, taken }: Omit<LabelArea, "reach">,
+  { width, height, occupiedBoxes }: Omit<LabelArea, "regionRadius">,
   uiScale = 1,
 ): readonly Box[] {
   const boxByIndex = new Map<number, Box>();
@@ -162,7 +162,9 @@ export function placeItemLabels(
       // Two names in one line need more than a space between them.
       const paddedBox = inflateBox({ ...box, x: box.x - 10, width: box.width + 20 }, 2);
       const names = [...boxByIndex.values()].filter((otherBox) => overlapArea(paddedBox, otherBox) > 0).length;
-      const overlappedLabelCount = taken.filter((otherBox) => overlapArea(inflateBox(box, 4), otherBox) > 0).length;
+      const overlappedLabelCount = occupiedBoxes.filter(
+        (otherBox) => overlapArea(inflateBox(box, 4), otherBox) > 0,
+      ).length;
       const crossPenalty = distanceToBox(middle, box) < 14 * uiScale ? 900 : 0;
       const hiddenPointCount = points.filter((otherPoint) => distanceToBox(otherPoint, box) < 11 * uiScale).length;
       const overlaps = crossPenalty + 3_000 * names + 1_500 * overlappedLabelCount + 300 * hiddenPointCount;

@@ -73,7 +73,7 @@ export function applyZoom(
 }
 
 /** The position of an item in the window, in CSS pixels. */
-export function itemPixel(coordinates: MapCoordinates, position: number, transform: MapTransform): Point {
+export function itemPositionPx(coordinates: MapCoordinates, position: number, transform: MapTransform): Point {
   return {
     x: (coordinates[2 * position] ?? 0) * transform.scaleX + transform.shiftX,
     y: (coordinates[2 * position + 1] ?? 0) * transform.scaleY + transform.shiftY,
@@ -96,7 +96,7 @@ export function findNearestOnMap(
   count: number,
   radius = Infinity,
 ): readonly number[] {
-  const matches: { readonly position: number; readonly square: number }[] = [];
+  const matches: { readonly position: number; readonly squaredDistance: number }[] = [];
   let limit = radius * radius;
   tree.visit((node, left, top, right, bottom) => {
     const [dx, dy] = [Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom)];
@@ -104,12 +104,13 @@ export function findNearestOnMap(
     if ("data" in node) {
       for (let leaf: typeof node | undefined = node; leaf !== undefined; leaf = leaf.next) {
         const position = leaf.data;
-        const square = ((coordinates[2 * position] ?? 0) - x) ** 2 + ((coordinates[2 * position + 1] ?? 0) - y) ** 2;
-        if (square <= limit) matches.push({ position, square });
+        const squaredDistance =
+          ((coordinates[2 * position] ?? 0) - x) ** 2 + ((coordinates[2 * position + 1] ?? 0) - y) ** 2;
+        if (squaredDistance <= limit) matches.push({ position, squaredDistance });
       }
-      matches.sort((a, b) => a.square - b.square || a.position - b.position);
+      matches.sort((a, b) => a.squaredDistance - b.squaredDistance || a.position - b.position);
       matches.length = Math.min(matches.length, count);
-      if (matches.length === count) limit = Math.min(limit, matches.at(-1)?.square ?? limit);
+      if (matches.length === count) limit = Math.min(limit, matches.at(-1)?.squaredDistance ?? limit);
     }
     return false;
   });

@@ -13,8 +13,8 @@ export interface MapRotation {
 export const NO_ROTATION: MapRotation = { cosine: 1, sine: 0, mirror: 1 };
 
 interface Orientation {
-  readonly turn: MapRotation;
-  readonly fit: MapTransform;
+  readonly rotation: MapRotation;
+  readonly transform: MapTransform;
 }
 
 /** The window in which a map is shown, in pixels. */
@@ -24,9 +24,9 @@ interface MapWindow {
   /** Free space at each edge, in pixels. */
   readonly margin: number;
   /** Boxes of texts that are drawn over the map. */
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** Radius in pixels of the area that is coloured around each point. */
-  readonly reach: number;
+  readonly regionRadius: number;
 }
 
 /** Number of rotations that are tried. */
@@ -55,7 +55,7 @@ const ROTATIONS = Array.from({ length: 2 * ROTATION_COUNT }, (_, index): MapRota
 });
 
 interface ScoredOrientation extends Orientation {
-  readonly worth: number;
+  readonly score: number;
 }
 
 /** The best size and position for points that are already rotated. */
@@ -64,7 +64,7 @@ function bestFit(
   points: readonly (readonly [number, number])[],
   window: MapWindow,
 ): ScoredOrientation {
-  const { width, height, margin, taken, reach } = window;
+  const { width, height, margin, occupiedBoxes, regionRadius } = window;
   const [left = 0, right = 0] = extent(points, ([x]) => x);
   const [top = 0, bottom = 0] = extent(points, ([, y]) => y);
   const [extentWidth, extentHeight] = [Math.max(right - left, 1e-9), Math.max(bottom - top, 1e-9)];
@@ -82,17 +82,17 @@ function bestFit(
         const shiftY = margin + (availableHeight - extentHeight * scaleY) * alignY - top * scaleY;
         const hiddenCount = points.filter(([x, y]) => {
           const point = { x: x * scaleX + shiftX, y: y * scaleY + shiftY };
-          return taken.some((box) => distanceToBox(point, box) < reach);
+          return occupiedBoxes.some((box) => distanceToBox(point, box) < regionRadius);
         }).length;
         // Hiding a tenth of the points under texts is as bad as a map of half the size.
         const score =
           scaleX * scaleY * extentWidth * extentHeight * Math.max(0.01, 1 - (5 * hiddenCount) / points.length);
-        if (best === undefined || score > best.worth)
-          best = { turn: rotation, fit: { scaleX, scaleY, shiftX, shiftY }, worth: score };
+        if (best === undefined || score > best.score)
+          best = { rotation, transform: { scaleX, scaleY, shiftX, shiftY }, score };
       }
     }
   }
-  return best ?? { turn: rotation, fit: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, worth: 0 };
+  return best ?? { rotation, transform: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, score: 0 };
 }
 
 /**
@@ -115,13 +115,13 @@ export function chooseMapOrientation(
   if (isKept && previousRotation !== undefined) return scoreRotation(previousRotation, 1);
   // If the positions were computed for such a window, they need no rotation.
   const current = scoreRotation(previousRotation ?? NO_ROTATION, step);
-  if (current.worth > SUFFICIENT_FILL * window.width * window.height) return scoreRotation(current.turn, 1);
+  if (current.score > SUFFICIENT_FILL * window.width * window.height) return scoreRotation(current.rotation, 1);
   const bestOrientation = ROTATIONS.map((rotation) => scoreRotation(rotation, step)).reduce((best, candidate) =>
-    candidate.worth > best.worth ? candidate : best,
+    candidate.score > best.score ? candidate : best,
   );
   // The final size is computed from all points, because nothing may be outside the window.
   return scoreRotation(
-    current.worth * MIN_IMPROVEMENT >= bestOrientation.worth ? current.turn : bestOrientation.turn,
+    current.score * MIN_IMPROVEMENT >= bestOrientation.score ? current.rotation : bestOrientation.rotation,
     1,
   );
 }

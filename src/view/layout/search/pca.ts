@@ -6,10 +6,10 @@
 /** A plane through the mean of all vectors. */
 export interface PcaPlane {
   readonly mean: Float64Array;
-  readonly first: Float64Array;
-  readonly second: Float64Array;
+  readonly firstAxis: Float64Array;
+  readonly secondAxis: Float64Array;
   /** Share of the total variance along each axis. */
-  readonly shares: readonly [number, number];
+  readonly varianceFractions: readonly [number, number];
 }
 
 /** Maximum number of rounds. If the axes still change after that, all rotations of them are equally good. */
@@ -136,19 +136,22 @@ export function* computePcaPlane(rows: Float32Array, dimension: number): Generat
   const varianceFraction = (variance: number) => (spread > 0 ? variance / spread : 0);
   return {
     mean,
-    first: withCanonicalSign(first),
-    second: withCanonicalSign(second),
-    shares: [varianceFraction(firstProjection), varianceFraction(secondProjection)],
+    firstAxis: withCanonicalSign(first),
+    secondAxis: withCanonicalSign(second),
+    varianceFractions: [varianceFraction(firstProjection), varianceFraction(secondProjection)],
   };
 }
 
 /** The coordinates of an embedding on the plane of the map. */
-export function projectOntoPlane({ mean, first, second }: PcaPlane, values: Float32Array): readonly [number, number] {
+export function projectOntoPlane(
+  { mean, firstAxis, secondAxis }: PcaPlane,
+  values: Float32Array,
+): readonly [number, number] {
   let [x, y] = [0, 0];
   for (let index = 0; index < mean.length; index += 1) {
     const difference = (values[index] ?? 0) - (mean[index] ?? 0);
-    x += difference * (first[index] ?? 0);
-    y += difference * (second[index] ?? 0);
+    x += difference * (firstAxis[index] ?? 0);
+    y += difference * (secondAxis[index] ?? 0);
   }
   return [x, y];
 }

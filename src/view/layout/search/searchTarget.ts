@@ -21,7 +21,7 @@ export interface Ring {
 }
 
 export interface Target {
-  readonly place: (node: PathNode) => PolarPoint;
+  readonly positionOf: (node: PathNode) => PolarPoint;
   /** Circles of equal similarity, the innermost first. */
   readonly rings: readonly Ring[];
   /** The number of decimals that tells these items' similarities apart. */
@@ -100,7 +100,7 @@ export function createTarget(items: readonly MappedItem[], bestNodes: readonly P
   const lowest = Math.min(1, min(items, ({ score }) => score) ?? 0);
   return {
     // The map may never have seen a deleted item whose node is still in the index.
-    place: ({ id, score }) => ({ angle: angles.get(id) ?? Math.PI, radius: radiusOf(score) }),
+    positionOf: ({ id, score }) => ({ angle: angles.get(id) ?? Math.PI, radius: radiusOf(score) }),
     rings: chooseRings(radiusOf, lowest),
     decimals: clampBetween(2, 1 - Math.floor(Math.log10(1 - lowest)), MAX_DECIMALS),
   };
@@ -142,10 +142,10 @@ export interface SearchRoute {
   readonly links: readonly CheckedLink[];
 }
 
-export function findRoute({ steps, found }: SearchPath): SearchRoute {
+export function findRoute({ steps, foundIds }: SearchPath): SearchRoute {
   const stops: PathStep[] = [];
   const hopsLeft = new Map<PathStep, number>();
-  let step = steps.findLast(({ id, isDead }) => id === found[0] && !isDead) ?? steps.at(-1);
+  let step = steps.findLast(({ id, isDead }) => id === foundIds[0] && !isDead) ?? steps.at(-1);
   for (let laterStep: PathStep | undefined; step !== undefined; [laterStep, step] = [step, steps[step.from ?? -1]]) {
     // Changing the layer is no hop, because the search stays at its node.
     if (step.layer === laterStep?.layer || laterStep === undefined) stops.unshift(step);

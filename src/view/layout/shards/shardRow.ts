@@ -66,12 +66,12 @@ export function routeInShardRow(row: ShardRowLayout, from: ReplicaId, to: Replic
       movePoint(startDisc, { x: sign, y: 0 }, outerRadius),
       movePoint(endDisc, { x: -sign, y: 0 }, outerRadius),
     ];
-    return { a, b, control: undefined, wallAt: partitionFraction };
+    return { a, b, controlPoint: undefined, partitionFraction };
   }
   const a = movePoint(startDisc, { x: sign * ARC_START_DIRECTION.x, y: ARC_START_DIRECTION.y }, radius + GLYPH_GAP_PX);
   const b = movePoint(endDisc, { x: -sign * ARC_START_DIRECTION.x, y: ARC_START_DIRECTION.y }, radius + GLYPH_GAP_PX);
   // The highest point of the curve is half way between its ends and its control point.
   const top = size.height / 2 - radius - ARC_CLEARANCE;
-  const control = { x: (a.x + b.x) / 2, y: 2 * top - a.y };
-  return { a, b, control, wallAt: partitionFraction };
+  const controlPoint = { x: (a.x + b.x) / 2, y: 2 * top - a.y };
+  return { a, b, controlPoint, partitionFraction };
 }

@@ -22,7 +22,11 @@ const ANGLES = Array.from({ length: 36 }, (_, step) => ((-1) ** step * Math.ceil
 const OWNER_MARGIN = 12;
 
 /** Returns the nearest and highest places first, all on the glyph's side of any partition. They may be occupied. */
-export function listBadgeCandidates(glyph: Circle, size: StageSize, { discs, walls }: Obstacles): readonly Box[] {
+export function listBadgeCandidates(
+  glyph: Circle,
+  size: StageSize,
+  { discs, partitionLines }: Obstacles,
+): readonly Box[] {
   const otherDiscs = discs.filter(({ x, y }) => x !== glyph.x || y !== glyph.y);
   const measureGap = (disc: Circle, box: Box): number => distanceToBox(disc, box) - disc.radius;
   // Near an axis, the badge slides along its edge. Elsewhere, its corner faces the glyph.
@@ -41,7 +45,7 @@ export function listBadgeCandidates(glyph: Circle, size: StageSize, { discs, wal
     const sightLine = { a: glyph, b: centreOf(box) };
     return (
       otherDiscs.every((circle) => measureGap(circle, box) > 2 * measureGap(glyph, box) + OWNER_MARGIN) &&
-      !walls.some((line) => segmentsCross(line, sightLine))
+      !partitionLines.some((line) => segmentsCross(line, sightLine))
     );
   });
 }

@@ -1,5 +1,5 @@
 /** Arranges clients in two columns at the sides of the stage when they do not fit next to their replicas. */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { ClientId } from "../../../base/ids.ts";
 import { distanceToBox } from "../geometry.ts";
 import type { ClientPlacement, ReplicaPosition } from "./labelPlacement.ts";
@@ -38,7 +38,7 @@ function placeNearReplicas(size: StageSize, assignments: ClientAssignments): rea
   );
   return assignments.map((assignment) => {
     freeSlots.sort((a, b) => distanceToBox(assignment.owner, a) - distanceToBox(assignment.owner, b));
-    return { ...assignment, pill: present(freeSlots.shift(), "a place in a column"), label: undefined };
+    return { ...assignment, clientBox: assertDefined(freeSlots.shift(), "a place in a column"), label: undefined };
   });
 }
 
@@ -57,6 +57,6 @@ export function placeInColumns(size: StageSize, assignments: ClientAssignments):
     const column = (isLeft ? left : right) ?? [];
     const x = columnX(size, isLeft);
     const y = size.height / 2 + step * (column.indexOf(assignment) - column.length / 2);
-    return { ...assignment, pill: { x, y, width: CLIENT_WIDTH, height: ROW_FILL_RATIO * step }, label: undefined };
+    return { ...assignment, clientBox: { x, y, width: CLIENT_WIDTH, height: ROW_FILL_RATIO * step }, label: undefined };
   });
 }

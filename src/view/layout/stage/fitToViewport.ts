@@ -2,7 +2,7 @@
  * Chooses the cluster layout for a viewport. For each candidate layout, binary-search the largest scale at which
  * nothing overlaps. Multiply that scale by a penalty for any detail the layout hides, and pick the highest score.
  */
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { Region } from "../../../model/protocol/config/config.ts";
 import { type Box, boundsOf, centreOf, distance, distanceToSegment, linesBetween, type Point } from "../geometry.ts";
 import type { layoutRegionMaps } from "../network/regionMap.ts";
@@ -42,7 +42,7 @@ export interface RegionBox extends Region {
 }
 
 /** The position of every element when there is no partition. Clients in columns are placed later. */
-export interface StageFit extends StageArrangement, Pick<LayoutCandidate, "shape" | "seating"> {
+export interface StageFit extends StageArrangement, Pick<LayoutCandidate, "shape" | "clientArrangement"> {
   readonly controller?: ControllerBox | undefined;
   /** Units for each microsecond of round trip on a map of regions; undefined without a map. */
   readonly mapScale: number | undefined;
@@ -58,27 +58,27 @@ const MIN_LINK_LENGTH = { few: 135, narrow: 105, many: 44 };
 /** Returns the centres of the replicas on a ring in a box. */
 export type RingPlacer = (area: Box) => readonly Point[];
 
-export interface RegionFramer extends Pick<StageArrangement, "allows"> {
+export interface RegionFramer extends Pick<StageArrangement, "isAllowed"> {
   /** Adds the regions' boxes. Returns undefined if they do not fit. */
   readonly finish: (fit: StageFit) => StageFit | undefined;
 }
 
 /** Lazily loaded alternatives to the evenly spaced ring. */
 interface Placers {
-  readonly ringIn?: RingPlacer | undefined;
-  readonly mapsIn?: typeof layoutRegionMaps;
+  readonly placeRing?: RingPlacer | undefined;
+  readonly layOutMaps?: typeof layoutRegionMaps;
   readonly framer?: RegionFramer | undefined;
 }
 
 /** Returns the highest-scoring layout for this stage size. The replicas go round the ring in the order given. */
 export function findBestFit(size: StageSize, members: StageMembers, placers: Placers = {}): StageFit {
   const { ring, scope = "all" } = members;
-  const largest = STAGE_SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, ring.length));
-  let best: { readonly fit: StageFit; readonly worth: number } | undefined;
+  const largest = STAGE_SCOPES[scope].maxScale * Math.sqrt(3 / Math.max(3, ring.length));
+  let best: { readonly fit: StageFit; readonly score: number } | undefined;
   for (const candidate of listLayoutCandidates(members)) {
     // Binary search over steps down from the largest scale. The first probe usually settles it: the best plan fits at
     // full scale, and other plans do not fit even at the smallest scale that could win.
-    const minScale = Math.max(candidate.form.least, (1.001 * (best?.worth ?? 0)) / candidate.worth);
+    const minScale = Math.max(candidate.variant.minScale, (1.001 * (best?.score ?? 0)) / candidate.score);
     let tooLargeStep = -1;
     let fittingStep = Math.floor(Math.log(minScale / largest) / Math.log(SCALE_STEP)) + 1;
     const first = best === undefined ? 0 : fittingStep - 1;
@@ -92,11 +92,11 @@ export function findBestFit(size: StageSize, members: StageMembers, placers: Pla
         size,
         members,
         candidate,
-        stageSizes(scope, candidate.form, scale, members.showsIndex),
+        stageSizes(scope, candidate.variant, scale, members.showsIndex),
         placers,
       );
       if (fit === undefined) tooLargeStep = step;
-      else [fittingStep, best] = [step, { fit, worth: scale * candidate.worth }];
+      else [fittingStep, best] = [step, { fit, score: scale * candidate.score }];
     }
   }
   if (best === undefined && placers.framer) return findBestFit(size, members, { ...placers, framer: undefined });
@@ -108,44 +108,48 @@ export function findBestFit(size: StageSize, members: StageMembers, placers: Pla
 function tryCandidate(
   size: StageSize,
   members: StageMembers,
-  { shape, seating, spacing }: LayoutCandidate,
+  { shape, clientArrangement, spacing }: LayoutCandidate,
   sizes: StageSizes,
-  { ringIn, mapsIn, framer }: Placers,
+  { placeRing, layOutMaps, framer }: Placers,
 ): StageFit | undefined {
   const { controller } = members;
-  const area = usableArea(size, sizes, seating, controller?.reservedHeight);
-  const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
+  const area = usableArea(size, sizes, clientArrangement, controller?.reservedHeight);
+  const regions = members.regionRoundTrips?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
   const mayShiftSideways =
-    seating === "beside" && !ringIn && members.ring.length === SMALL_CLUSTER_SIZE && sizes.textSize === LARGE_TEXT_SIZE;
-  const innerAreas = innerFields(area, sizes, shape, seating, mayShiftSideways);
-  const placements: Pick<StageFit, "stands" | "mapScale">[] =
+    clientArrangement === "beside" &&
+    !placeRing &&
+    members.ring.length === SMALL_CLUSTER_SIZE &&
+    sizes.textSize === LARGE_TEXT_SIZE;
+  const innerAreas = innerFields(area, sizes, shape, clientArrangement, mayShiftSideways);
+  const placements: Pick<StageFit, "positions" | "mapScale">[] =
     shape === "map"
-      ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, innerAreas) ?? [])]
-      : innerAreas.flatMap((innerArea) => placeRingOrRow(innerArea, area, shape, sizes, members, ringIn));
+      ? [...(layOutMaps?.(size, members.regions ?? [], members.regionRoundTrips ?? [], sizes, innerAreas) ?? [])]
+      : innerAreas.flatMap((innerArea) => placeRingOrRow(innerArea, area, shape, sizes, members, placeRing));
   // In a compact layout, prefer a larger region map to wider margins.
   if (sizes.isTerse) placements.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
-  for (const { stands, mapScale } of placements) {
-    const links = linesBetween(stands);
+  for (const { positions, mapScale } of placements) {
+    const links = linesBetween(positions);
     // On a region map, there are too few places for cards to avoid the controller's links as well.
-    const controllerLinks = controller && shape === "ring" ? stands.map((b) => ({ a: centreOf(controller), b })) : [];
+    const controllerLinks =
+      controller && shape === "ring" ? positions.map((b) => ({ a: centreOf(controller), b })) : [];
     const replicasOnly = {
       controller,
       controllerLinks,
-      field: area,
-      axisX: mayShiftSideways ? centreOf(boundsOf(stands)).x : undefined,
+      area,
+      axisX: mayShiftSideways ? centreOf(boundsOf(positions)).x : undefined,
       sizes,
-      stands,
+      positions,
       links,
       cards: [],
-      shops: [],
+      clientPlacements: [],
       spacing,
       regions,
       shape,
-      seating,
+      clientArrangement,
       mapScale,
-      allows: framer?.allows,
+      isAllowed: framer?.isAllowed,
     };
-    const fitWithCards = withCards({ ...replicasOnly, isUneven: ringIn !== undefined });
+    const fitWithCards = withCards({ ...replicasOnly, isOffCentre: placeRing !== undefined });
     if (fitWithCards === undefined) continue;
     // On a region map, cards may block the only position left for a client. If so, place the clients first.
     const placeClientsFirst = () => {
@@ -153,7 +157,7 @@ function tryCandidate(
       return fitWithClients && withCards(fitWithClients);
     };
     const completeFit =
-      seating === "columns" || seating === "none"
+      clientArrangement === "columns" || clientArrangement === "none"
         ? fitWithCards
         : (withClients(fitWithCards, members) ?? placeClientsFirst());
     const framedFit = completeFit && framer ? framer.finish(completeFit) : completeFit;
@@ -182,32 +186,40 @@ function innerFields(
   clientArrangement: ClientArrangement,
   mayShiftSideways: boolean,
 ): readonly Box[] {
-  const { reach, card, cardGap, pill, detail, isTerse, clientLabel } = sizes;
+  const { outerRadius, card, cardGap, clientSize, detail, isTerse, clientLabel } = sizes;
   const clientMargin =
-    reach + Math.max(clientLinkLength(sizes) + pill.width, clientLabel ? clientLabel.width + cardGap : 0);
-  const sideCardMargin = reach + cardGap + card.width;
-  const stackedCardMargin = reach + cardGap + card.height;
+    outerRadius + Math.max(clientLinkLength(sizes) + clientSize.width, clientLabel ? clientLabel.width + cardGap : 0);
+  const sideCardMargin = outerRadius + cardGap + card.width;
+  const stackedCardMargin = outerRadius + cardGap + card.height;
   const wideMargins = [Math.max(clientMargin, sideCardMargin), clientMargin];
   // A phone's stage has no margin of its own.
   const edge = isTerse && sizes.backlogLines === 2 ? 8 : 0;
   // A slimmer ring keeps its links clear of the narrow cards below its outermost replicas.
-  const slimMargins = sizes.isNarrow ? [(reach + card.width) / 2] : [];
-  const narrow = [sideCardMargin, reach + card.width / 2, ...slimMargins, Math.max(reach, card.width / 2), reach].map(
-    (margin) => Math.max(margin, reach + edge),
-  );
+  const slimMargins = sizes.isNarrow ? [(outerRadius + card.width) / 2] : [];
+  const narrow = [
+    sideCardMargin,
+    outerRadius + card.width / 2,
+    ...slimMargins,
+    Math.max(outerRadius, card.width / 2),
+    outerRadius,
+  ].map((margin) => Math.max(margin, outerRadius + edge));
   const sides = new Set(
     clientArrangement === "beside" ? wideMargins : shape === "ring" ? narrow : [...wideMargins, ...narrow],
   );
   // Reserve space below a plain card for a note on lost writes.
   const extraHeights = detail === "plain" && !isTerse && shape !== "row" ? [2 * CARD_LINE_HEIGHT] : [];
-  const cardBelowMargins = [...extraHeights, 0].map((extraHeight) => [reach, stackedCardMargin + extraHeight] as const);
+  const cardBelowMargins = [...extraHeights, 0].map(
+    (extraHeight) => [outerRadius, stackedCardMargin + extraHeight] as const,
+  );
   // A full card is tall, so it fits better beside its glyph.
   const usualMargins =
-    detail === "full" ? [[reach, reach] as const, ...cardBelowMargins] : [...cardBelowMargins, [reach, reach] as const];
+    detail === "full"
+      ? [[outerRadius, outerRadius] as const, ...cardBelowMargins]
+      : [...cardBelowMargins, [outerRadius, outerRadius] as const];
   const verticalMargins = [
     ...usualMargins,
     [stackedCardMargin, stackedCardMargin] as const,
-    [reach + clientLinkLength(sizes) + pill.height, stackedCardMargin] as const,
+    [outerRadius + clientLinkLength(sizes) + clientSize.height, stackedCardMargin] as const,
   ];
   const inset = (left: number, right: number, top: number, bottom: number): Box => ({
     x: area.x + left + 1,
@@ -217,7 +229,7 @@ function innerFields(
   });
   // If cards do not fit on both sides, the ring shifts to fit them on the right, where the clients need space too.
   const shiftedAreas = mayShiftSideways
-    ? [inset(card.width + cardGap, sideCardMargin, reach, reach + pill.height)]
+    ? [inset(card.width + cardGap, sideCardMargin, outerRadius, outerRadius + clientSize.height)]
     : [];
   return [...sides]
     .flatMap((margin) => [
@@ -244,23 +256,23 @@ function placeRingOrRow(
     : placePairInRow(innerArea, 400 * sizes.scale);
   if (!hasRoomForLinks(points, sizes, isRing)) return [];
   const positions = ring.map(
-    (replicaId, index): ReplicaPosition => ({ replicaId, ...present(points[index], "a place on the ring") }),
+    (replicaId, index): ReplicaPosition => ({ replicaId, ...assertDefined(points[index], "a place on the ring") }),
   );
-  return [{ stands: positions.sort((a, b) => a.replicaId - b.replicaId), mapScale: undefined }];
+  return [{ positions: positions.sort((a, b) => a.replicaId - b.replicaId), mapScale: undefined }];
 }
 
 /** Whether links are long enough to follow a message, and a partition line fits between the glyphs and links. */
 function hasRoomForLinks(
   points: readonly Point[],
-  { reach, scale, air, isTerse, isNarrow }: StageSizes,
+  { outerRadius, scale, minGap, isTerse, isNarrow }: StageSizes,
   isRing: boolean,
 ): boolean {
   const smallClusterLength = isNarrow ? MIN_LINK_LENGTH.narrow : MIN_LINK_LENGTH.few;
   const shortest =
-    2 * reach +
-    Math.max(2 * air, scale * (points.length <= SMALL_CLUSTER_SIZE ? smallClusterLength : MIN_LINK_LENGTH.many));
+    2 * outerRadius +
+    Math.max(2 * minGap, scale * (points.length <= SMALL_CLUSTER_SIZE ? smallClusterLength : MIN_LINK_LENGTH.many));
   // In a compact layout, the link between a replica's two neighbours may curve around it.
-  const clearance = isTerse && points.length > SMALL_CLUSTER_SIZE ? 0.7 * reach : reach + air;
+  const clearance = isTerse && points.length > SMALL_CLUSTER_SIZE ? 0.7 * outerRadius : outerRadius + minGap;
   return points.every((point, index) => {
     const [a = point, b = point] = [points.at(index - 1), points[(index + 1) % points.length]];
     if (a === point) return true;
@@ -272,7 +284,7 @@ function hasRoomForLinks(
 function withCards(from: StageFit): StageFit | undefined {
   const cards: CardPlacement[] = [];
   const arrangement = { ...from, cards };
-  for (const position of from.stands) {
+  for (const position of from.positions) {
     const card = placeCard(position, from.sizes.card, arrangement);
     if (card === undefined) return undefined;
     cards.push(card);
@@ -282,9 +294,9 @@ function withCards(from: StageFit): StageFit | undefined {
 
 function withClients(from: StageFit, { clients }: StageMembers): StageFit | undefined {
   const clientPlacements: ClientPlacement[] = [];
-  const arrangement = { ...from, shops: clientPlacements };
-  for (const { clientId, home } of clients) {
-    const placement = placeClient(clientId, findReplicaPosition(home, from), arrangement);
+  const arrangement = { ...from, clientPlacements };
+  for (const { clientId, homeReplica } of clients) {
+    const placement = placeClient(clientId, findReplicaPosition(homeReplica, from), arrangement);
     if (placement === undefined) return undefined;
     clientPlacements.push(placement);
   }

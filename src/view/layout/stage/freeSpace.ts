@@ -11,12 +11,12 @@ import {
 } from "../geometry.ts";
 import type { StageSize } from "./stageSizes.ts";
 
-/** A label must not cover `discs`, `boxes` or `walls` (partition lines), and should avoid `links`. */
+/** A label must not cover `discs`, `boxes` or `partitionLines` (partition lines), and should avoid `links`. */
 export interface Obstacles {
   readonly size: StageSize;
   readonly discs: readonly Circle[];
   readonly boxes: readonly Box[];
-  readonly walls: readonly Segment[];
+  readonly partitionLines: readonly Segment[];
   readonly links: readonly Segment[];
 }
 
@@ -28,13 +28,13 @@ export function withBoxes(obstacles: Obstacles, boxes: readonly (Box | undefined
 }
 
 /** True when a label in this box is on the stage, and covers nothing but links. */
-export function isBoxFree(box: Box, { size, discs, boxes, walls }: Obstacles): boolean {
+export function isBoxFree(box: Box, { size, discs, boxes, partitionLines }: Obstacles): boolean {
   const paddedBox = inflateBox(box, PARTITION_MARGIN);
   return (
     encloses({ x: 0, y: 0, width: size.width, height: size.height }, inflateBox(box, LABEL_MARGIN)) &&
     discs.every((disc) => distanceToBox(disc, box) >= disc.radius + LABEL_MARGIN) &&
     boxes.every((otherBox) => gapBetween(otherBox, box) >= LABEL_MARGIN) &&
-    walls.every((line) => !segmentIntersectsBox(line, paddedBox))
+    partitionLines.every((line) => !segmentIntersectsBox(line, paddedBox))
   );
 }
 

@@ -22,8 +22,8 @@ import { computeStageLayout, type LazyLayoutSteps, type StageLayout } from "./st
 import { MIN_DIGIT_WIDTH, type StageSize } from "./stageSizes.ts";
 
 const LAZY_STEPS: LazyLayoutSteps = {
-  withFarLinks: withDistantLinks,
-  wallBetween: computePartitionBoundary,
+  withDistantLinks,
+  computePartitionBoundary,
   findAskedReplica,
   placePartitionLabel,
   placeRegions,
@@ -33,11 +33,11 @@ const LAZY_STEPS: LazyLayoutSteps = {
 
 export function computeFullLayout(size: StageSize, input: StageInput): StageLayout {
   const members = layOutMembers(size, input);
-  const { inSync, countdowns = [], loser, readsLogs } = input;
+  const { inSync, countdowns = [], lossReplicaId, showsLogTerms } = input;
   const layout = inSync === undefined ? members : withInSyncOutline(withCountdowns(members, countdowns), inSync);
   const { sizes } = layout;
-  const showsCellDigits = sizes.cellDigits || (readsLogs === true && sizes.cellWidth >= MIN_DIGIT_WIDTH);
-  return withSpareClientLabels(withLossNote({ ...layout, sizes: { ...sizes, cellDigits: showsCellDigits } }, loser));
+  const showsCellDigits = sizes.showsCellDigits || (showsLogTerms === true && sizes.cellWidth >= MIN_DIGIT_WIDTH);
+  return withSpareClientLabels(withLossNote({ ...layout, sizes: { ...sizes, showsCellDigits } }, lossReplicaId));
 }
 
 function layOutMembers(size: StageSize, stageInput: StageInput): StageLayout {
@@ -49,7 +49,7 @@ function layOutMembers(size: StageSize, stageInput: StageInput): StageLayout {
       : vacateUnusedPlaces(fitStretchedRing(size, filledInput), stageInput);
   const restingFit = {
     ...fit,
-    shops: placeClientsForPartition(size, fit, input),
+    clientPlacements: placeClientsForPartition(size, fit, input),
     links: [...fit.links, ...listNonVoterLinks(fit, input)],
   };
   const layout = computeStageLayout(
@@ -59,8 +59,14 @@ function layOutMembers(size: StageSize, stageInput: StageInput): StageLayout {
     LAZY_STEPS,
   );
   if (filledInput === undefined) return layout;
-  const outlines = layout.replicas.filter(({ replicaId }) => stageInput.reserved?.announced.includes(replicaId));
-  return { ...layout, outlines, replicas: layout.replicas.filter((replica) => !outlines.includes(replica)) };
+  const announcedReplicas = layout.replicas.filter(({ replicaId }) =>
+    stageInput.reservedPlaces?.announcedReplicas.includes(replicaId),
+  );
+  return {
+    ...layout,
+    announcedReplicas,
+    replicas: layout.replicas.filter((replica) => !announcedReplicas.includes(replica)),
+  };
 }
 
 let lastFit: { readonly key: string; readonly fit: StageFit } | undefined;

@@ -3,7 +3,7 @@
  * their links. The margin leaves space to draw a partition line between any two replicas.
  */
 
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import {
   type Box,
@@ -31,18 +31,21 @@ import { LOG_CELLS, type StageSize, type StageSizes } from "./stageSizes.ts";
 export interface ReplicaPosition extends Point {
   readonly replicaId: ReplicaId;
   /** Reduced sizes for a replica outside the ring. Undefined for a replica on the ring. */
-  readonly own?: StageSizes;
+  readonly ownSizes?: StageSizes;
 }
 
 /** The circle that a replica's glyph covers. `sizes` applies unless the replica has its own. */
-export function replicaDisc({ x, y, own }: ReplicaPosition, sizes: StageSizes): Circle {
-  return { x, y, radius: (own ?? sizes).reach };
+export function replicaDisc({ x, y, ownSizes }: ReplicaPosition, sizes: StageSizes): Circle {
+  return { x, y, radius: (ownSizes ?? sizes).outerRadius };
 }
 
 /** Throws if the replica is not on the stage. */
-export function findReplicaPosition(id: ReplicaId, { stands }: Pick<StageArrangement, "stands">): ReplicaPosition {
-  return present(
-    stands.find(({ replicaId }) => replicaId === id),
+export function findReplicaPosition(
+  id: ReplicaId,
+  { positions }: Pick<StageArrangement, "positions">,
+): ReplicaPosition {
+  return assertDefined(
+    positions.find(({ replicaId }) => replicaId === id),
     "a replica on the stage",
   );
 }
@@ -56,50 +59,50 @@ export interface AnchoredBox extends Box {
 export interface CardPlacement extends AnchoredBox {
   readonly owner: ReplicaPosition;
   /** Where a compact card shows its details when expanded: below or above the card, always within the stage. */
-  readonly lower: Box;
+  readonly expandedBox: Box;
 }
 
 /** The position of a client next to its replica (`owner`). */
 export interface ClientPlacement {
   readonly clientId: ClientId;
   readonly owner: ReplicaPosition;
-  readonly pill: Box;
+  readonly clientBox: Box;
   /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
   readonly label: Box | undefined;
 }
 
-/** Everything placed on the stage so far: replicas (`stands`), links, cards and clients (`shops`). */
+/** Everything placed on the stage so far: replicas (`positions`), links, cards and clients (`clientPlacements`). */
 export interface StageArrangement {
   /** The usable area of the stage. */
-  readonly field: Box;
-  /** The horizontal centre of the ring. Defaults to the centre of `field`. */
+  readonly area: Box;
+  /** The horizontal centre of the ring. Defaults to the centre of `area`. */
   readonly axisX?: number | undefined;
   readonly sizes: StageSizes;
-  readonly stands: readonly ReplicaPosition[];
+  readonly positions: readonly ReplicaPosition[];
   readonly links: readonly { readonly a: ReplicaPosition; readonly b: ReplicaPosition }[];
   /** The lines from the controller to the replicas, which cards and clients avoid like other links. */
   readonly controllerLinks: readonly Segment[];
   readonly cards: readonly CardPlacement[];
-  readonly shops: readonly ClientPlacement[];
+  readonly clientPlacements: readonly ClientPlacement[];
   /**
    * `tight` lets a replica's links run under its own card. `cramped` is for region maps, where links must stay visible:
    * it drops the margin around links and lets a client's link cross one, so some partitions need several short lines.
    */
   readonly spacing: "airy" | "tight" | "cramped";
   /** True if some replicas are distant, so that the ring is not centred on the stage. */
-  readonly isUneven?: boolean;
+  readonly isOffCentre?: boolean;
   /** The replicas of each distant region. A client is nearer to its own region than to any other. */
   readonly regions: readonly (readonly ReplicaId[])[];
   /** A further condition on the place of a card or client. */
-  readonly allows?: ((owner: ReplicaPosition, box: Box, arrangement: StageArrangement) => boolean) | undefined;
+  readonly isAllowed?: ((owner: ReplicaPosition, box: Box, arrangement: StageArrangement) => boolean) | undefined;
 }
 
 /** Minimum gap between two elements that belong to the same replica. */
 const SAME_REPLICA_GAP = 3;
 
 /** Returns -1 for a point left of the centre, otherwise 1. */
-function outwardDirection({ x }: Point, { field, axisX }: Pick<StageArrangement, "field" | "axisX">): 1 | -1 {
-  return x < (axisX ?? centreOf(field).x) - 2 ? -1 : 1;
+function outwardDirection({ x }: Point, { area, axisX }: Pick<StageArrangement, "area" | "axisX">): 1 | -1 {
+  return x < (axisX ?? centreOf(area).x) - 2 ? -1 : 1;
 }
 
 /**
@@ -109,11 +112,11 @@ function outwardDirection({ x }: Point, { field, axisX }: Pick<StageArrangement,
 export function candidateBoxesAround(
   centre: Point,
   { width, height }: StageSize,
-  { field, axisX, sizes: { reach, cardGap } }: Pick<StageArrangement, "field" | "axisX" | "sizes">,
+  { area, axisX, sizes: { outerRadius, cardGap } }: Pick<StageArrangement, "area" | "axisX" | "sizes">,
   anchorWidth = width,
 ): readonly AnchoredBox[] {
-  const offset = reach + cardGap;
-  const outwardSign = outwardDirection(centre, { field, axisX });
+  const offset = outerRadius + cardGap;
+  const outwardSign = outwardDirection(centre, { area, axisX });
   const from = (variant: number, inset: number) =>
     variant > 0
       ? ({ x: centre.x + inset, align: "start" } as const)
@@ -126,20 +129,20 @@ export function candidateBoxesAround(
   ) =>
     alignments.map(({ x, align }): AnchoredBox => {
       const y = side === "below" ? centre.y + offsetY : centre.y - offsetY - height;
-      return { x: clampBetween(field.x, x, field.x + field.width - width), y, width, height, side, align };
+      return { x: clampBetween(area.x, x, area.x + area.width - width), y, width, height, side, align };
     });
   const [straightAlignments, corner] = [
-    [centred, from(outwardSign, -reach / 2), from(outwardSign, 0)],
+    [centred, from(outwardSign, -outerRadius / 2), from(outwardSign, 0)],
     [from(outwardSign, offset * Math.SQRT1_2)],
   ];
   // Offset a short card vertically, so that a client's link can run straight outwards.
   const levels =
-    height < 1.2 * reach
+    height < 1.2 * outerRadius
       ? [SAME_REPLICA_GAP + 2, -height / 2, -height - SAME_REPLICA_GAP - 2]
-      : [-height / 2, -reach, reach - height];
+      : [-height / 2, -outerRadius, outerRadius - height];
   const besideBoxes = (direction: number) =>
     levels.map((level): AnchoredBox => {
-      const y = clampBetween(field.y, centre.y + level, field.y + field.height - height);
+      const y = clampBetween(area.y, centre.y + level, area.y + area.height - height);
       const { x, align } = from(direction, offset);
       return { x, y, width, height, side: "beside", align };
     });
@@ -154,36 +157,38 @@ export function candidateBoxesAround(
 }
 
 /** The line from the centre of a client to the centre of its replica. */
-export function clientLinkSegment({ pill, owner }: ClientPlacement): Segment {
-  return { a: centreOf(pill), b: owner };
+export function clientLinkSegment({ clientBox, owner }: ClientPlacement): Segment {
+  return { a: centreOf(clientBox), b: owner };
 }
 
 /** The boxes that a client covers. */
-export function clientBoxes({ pill, label }: Pick<ClientPlacement, "pill" | "label">): readonly Box[] {
-  return label === undefined ? [pill] : [pill, label];
+export function clientBoxes({ clientBox, label }: Pick<ClientPlacement, "clientBox" | "label">): readonly Box[] {
+  return label === undefined ? [clientBox] : [clientBox, label];
 }
 
 /** Whether `box` is free for an element of `owner`. With `isOnLinks`, the owner's own links may run under it. */
 function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangement, isOnLinks: boolean): boolean {
-  const { field, sizes, stands, links, cards, shops } = arrangement;
-  const marginTo = (replica: ReplicaPosition) => (replica === owner ? SAME_REPLICA_GAP : sizes.air);
-  const paddedBox = inflateBox(box, arrangement.spacing === "cramped" ? 1 : sizes.air);
+  const { area, sizes, positions, links, cards, clientPlacements } = arrangement;
+  const marginTo = (replica: ReplicaPosition) => (replica === owner ? SAME_REPLICA_GAP : sizes.minGap);
+  const paddedBox = inflateBox(box, arrangement.spacing === "cramped" ? 1 : sizes.minGap);
   const isClear = (link: Segment) =>
     link.a === owner || link.b === owner
       ? isOnLinks || !segmentIntersectsBox(link, box)
       : !segmentIntersectsBox(link, paddedBox);
   return (
-    encloses(field, box) &&
-    stands.every((position) => distanceToBox(position, box) >= (position.own ?? sizes).reach + marginTo(position)) &&
+    encloses(area, box) &&
+    positions.every(
+      (position) => distanceToBox(position, box) >= (position.ownSizes ?? sizes).outerRadius + marginTo(position),
+    ) &&
     cards.every((card) => gapBetween(card, box) >= marginTo(card.owner)) &&
-    shops.every(
+    clientPlacements.every(
       (client) =>
-        clientBoxes(client).every((otherBox) => gapBetween(otherBox, box) >= sizes.air) &&
+        clientBoxes(client).every((otherBox) => gapBetween(otherBox, box) >= sizes.minGap) &&
         !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.owner))),
     ) &&
     links.every(isClear) &&
     arrangement.controllerLinks.every(isClear) &&
-    arrangement.allows?.(owner, box, arrangement) !== false
+    arrangement.isAllowed?.(owner, box, arrangement) !== false
   );
 }
 
@@ -199,7 +204,7 @@ function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, area: B
   return {
     ...candidate,
     owner,
-    lower: {
+    expandedBox: {
       ...CARD_DETAILS_SIZE,
       x: clampBetween(area.x, candidate.x, area.x + area.width - CARD_DETAILS_SIZE.width),
       y,
@@ -213,10 +218,10 @@ export function placeCard(
   size: StageSize,
   arrangement: StageArrangement,
 ): CardPlacement | undefined {
-  const sizes = owner.own ?? arrangement.sizes;
-  const { shows, isTerse, cellWidth } = sizes;
-  if (shows === "nothing")
-    return toCardPlacement({ ...boxCentredAt(owner, size), side: "below", align: "middle" }, owner, arrangement.field);
+  const sizes = owner.ownSizes ?? arrangement.sizes;
+  const { visibleParts, isTerse, cellWidth } = sizes;
+  if (visibleParts === "nothing")
+    return toCardPlacement({ ...boxCentredAt(owner, size), side: "below", align: "middle" }, owner, arrangement.area);
   const candidates = candidateBoxesAround(
     owner,
     size,
@@ -226,7 +231,7 @@ export function placeCard(
   // Where replicas stand above each other, a tall card below one would take the space of the next one's client.
   // In a large ring, any card there would force a partition line to wind around it.
   const prefersBeside =
-    sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
+    sizes.detail === "plain" && !isTerse && arrangement.positions.length > (sizes.backlogLines === 2 ? 3 : 7);
   const isOutwards = (candidate: Box): boolean =>
     Math.sign(candidate.x - owner.x) === outwardDirection(owner, arrangement);
   const outwardBoxes = candidates.filter(
@@ -235,21 +240,23 @@ export function placeCard(
   // Between the bottom pair of five replicas, a card would hide their link and could belong to either.
   const isAmbiguous = (candidate: AnchoredBox): boolean =>
     sizes.backlogLines === 2 &&
-    arrangement.stands.length === 5 &&
+    arrangement.positions.length === 5 &&
     candidate.side === "beside" &&
     !isOutwards(candidate);
   const mayCoverLinks = (candidate: AnchoredBox): boolean =>
     sizes.isNarrow ? candidate.side === "below" : !isAmbiguous(candidate);
   const isTopmost =
-    arrangement.stands.length > 1 && arrangement.stands.every((position) => position === owner || position.y > owner.y);
+    arrangement.positions.length > 1 &&
+    arrangement.positions.every((position) => position === owner || position.y > owner.y);
   // Labelled messages need the inside of the ring.
   const isInside = (candidate: AnchoredBox): boolean =>
     candidate.side === "beside"
       ? !isOutwards(candidate)
       : candidate.side === "above"
-        ? owner.y > centreOf(arrangement.field).y
+        ? owner.y > centreOf(arrangement.area).y
         : isTopmost;
-  const mustStayOutsideRing = sizes.copy && sizes.clientLabel && !owner.own && arrangement.regions.length === 0;
+  const mustStayOutsideRing =
+    sizes.copySpace && sizes.clientLabel && !owner.ownSizes && arrangement.regions.length === 0;
   const allowedCandidates = [...outwardBoxes, ...candidates].filter(
     (candidate) => !(mustStayOutsideRing && isInside(candidate)),
   );
@@ -258,7 +265,7 @@ export function placeCard(
       isFreeFor(owner, candidate, arrangement, isOnLinks && mayCoverLinks(candidate)),
     );
   const candidate = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
-  return candidate && toCardPlacement(candidate, owner, arrangement.field);
+  return candidate && toCardPlacement(candidate, owner, arrangement.area);
 }
 
 /** Preferred length of the link between a client and its replica. */
@@ -284,33 +291,38 @@ export function placeClient(
   owner: ReplicaPosition,
   arrangement: StageArrangement,
 ): ClientPlacement | undefined {
-  const { field, sizes } = arrangement;
-  const centre = centreOf(field);
+  const { area, sizes } = arrangement;
+  const centre = centreOf(area);
   const outwardSign = outwardDirection(owner, arrangement);
   // A centred replica has its card on the right, so try the left side first.
   const sides =
     Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2
       ? [-1, 1]
-      : arrangement.isUneven
+      : arrangement.isOffCentre
         ? [outwardSign, -outwardSign]
         : [outwardSign];
   const verticalSign = owner.y > centre.y ? 1 : -1;
-  const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((candidate) => candidate.owner === owner);
+  const card =
+    sizes.visibleParts === "nothing" ? undefined : arrangement.cards.find((candidate) => candidate.owner === owner);
   // Beside the top replica, there is space for a link that holds a labelled message.
   const usualLength =
-    clientLinkLength(sizes) * (sizes.copy && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
+    clientLinkLength(sizes) * (sizes.copySpace && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
   let placementUnderCard: ClientPlacement | undefined;
   for (const { angle, length } of CLIENT_OFFSETS) {
     for (const side of sides) {
       const heading = { x: side * Math.cos(angle), y: verticalSign * Math.sin(angle) };
       const distanceToEdge =
-        Math.min(sizes.pill.width / Math.abs(heading.x), sizes.pill.height / Math.abs(heading.y)) / 2;
-      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * usualLength) + distanceToEdge);
+        Math.min(sizes.clientSize.width / Math.abs(heading.x), sizes.clientSize.height / Math.abs(heading.y)) / 2;
+      const { x, y } = movePoint(
+        owner,
+        heading,
+        sizes.outerRadius + Math.max(20, length * usualLength) + distanceToEdge,
+      );
       // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
-      const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
-      const clientBox = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
-      const client = { clientId, owner, pill: clientBox, label: clientLabelBox(clientBox, owner, arrangement) };
-      if (clientBox.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
+      const top = Math.abs(heading.y) < 0.5 ? Math.ceil(area.y + STATUS_ICON_HEIGHT + sizes.clientSize.height / 2) : y;
+      const clientBox = boxCentredAt({ x, y: Math.max(y, top) }, sizes.clientSize);
+      const client = { clientId, owner, clientBox, label: clientLabelBox(clientBox, owner, arrangement) };
+      if (clientBox.y < area.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
       if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))
         return client;
       placementUnderCard ??= client;
@@ -321,12 +333,12 @@ export function placeClient(
 }
 
 /** The label is above or below the client, whichever side the link leaves free. A wide one extends towards the replica. */
-function clientLabelBox(clientBox: Box, owner: Point, { sizes, field }: StageArrangement): Box | undefined {
+function clientLabelBox(clientBox: Box, owner: Point, { sizes, area }: StageArrangement): Box | undefined {
   if (sizes.clientLabel === undefined) return undefined;
   const { width, height } = sizes.clientLabel;
   const centre = centreOf(clientBox);
   const inwardX = centre.x < owner.x ? clientBox.x : clientBox.x + clientBox.width - width;
-  const x = sizes.copy ? clampBetween(field.x, centre.x - width / 2, field.x + field.width - width - 1) : inwardX;
+  const x = sizes.copySpace ? clampBetween(area.x, centre.x - width / 2, area.x + area.width - width - 1) : inwardX;
   return {
     x,
     y: centre.y < owner.y - 1 ? clientBox.y - STATUS_ICON_HEIGHT - height : clientBox.y + clientBox.height + 2,
@@ -336,25 +348,27 @@ function clientLabelBox(clientBox: Box, owner: Point, { sizes, field }: StageArr
 }
 
 function isClientPlacementFree(client: ClientPlacement, arrangement: StageArrangement): boolean {
-  const { sizes, stands, links, cards, shops, regions } = arrangement;
+  const { sizes, positions, links, cards, clientPlacements, regions } = arrangement;
   const { owner } = client;
   const line = clientLinkSegment(client);
   const isClearOf = (box: Box, replica: ReplicaPosition) =>
-    !segmentIntersectsBox(line, inflateBox(box, replica === owner ? SAME_REPLICA_GAP : sizes.air));
+    !segmentIntersectsBox(line, inflateBox(box, replica === owner ? SAME_REPLICA_GAP : sizes.minGap));
   const region = regions.find((replicas) => replicas.includes(owner.replicaId));
   const isInOtherRegion = (position: ReplicaPosition) => region?.includes(position.replicaId) === false;
   return (
     clientBoxes(client).every((box) => isFreeFor(owner, box, arrangement, false)) &&
     // A client inside the ring would be in the way of messages between replicas.
-    !isInPolygon(convexHull([...stands, ...arrangement.controllerLinks.map(({ a }) => a)]), line.a) &&
-    stands.every((position) => position === owner || distanceToSegment(position, line) >= sizes.reach + sizes.air) &&
-    stands.every((position) => !isInOtherRegion(position) || distance(position, line.a) > distance(owner, line.a)) &&
+    !isInPolygon(convexHull([...positions, ...arrangement.controllerLinks.map(({ a }) => a)]), line.a) &&
+    positions.every(
+      (position) => position === owner || distanceToSegment(position, line) >= sizes.outerRadius + sizes.minGap,
+    ) &&
+    positions.every((position) => !isInOtherRegion(position) || distance(position, line.a) > distance(owner, line.a)) &&
     cards.every((card) => card.owner === owner || isClearOf(card, card.owner)) &&
-    shops.every((placement) => clientBoxes(placement).every((box) => isClearOf(box, placement.owner))) &&
+    clientPlacements.every((placement) => clientBoxes(placement).every((box) => isClearOf(box, placement.owner))) &&
     [
       ...(arrangement.spacing === "cramped" ? [] : links),
       ...arrangement.controllerLinks,
-      ...shops.map(clientLinkSegment),
+      ...clientPlacements.map(clientLinkSegment),
     ].every((segment) => !segmentsCross(line, segment))
   );
 }

@@ -12,11 +12,11 @@ export type StageShape = "map" | "ring" | "row";
 export type ClientArrangement = "beside" | "between" | "columns" | "none";
 
 export interface LayoutCandidate {
-  readonly form: DisplayVariant;
+  readonly variant: DisplayVariant;
   readonly shape: StageShape;
-  readonly seating: ClientArrangement;
+  readonly clientArrangement: ClientArrangement;
   readonly spacing: StageArrangement["spacing"];
-  readonly worth: number;
+  readonly score: number;
 }
 
 /** Score multipliers. For example, a ring beats a region map only if it can be drawn about three times as large. */
@@ -41,7 +41,7 @@ export const SMALL_CLUSTER_SIZE = 5;
 export function listLayoutCandidates(members: StageMembers): readonly LayoutCandidate[] {
   const isLarge = members.ring.length > SMALL_CLUSTER_SIZE;
   // In a large cluster, taller cards would leave too little space for the replicas.
-  const forms = (members.forms ?? STAGE_SCOPES[members.scope ?? "all"].forms)
+  const forms = (members.variants ?? STAGE_SCOPES[members.scope ?? "all"].variants)
     .filter((variant) => !(isLarge && hasBacklogSpace(variant)))
     // Fewer replicas leave space for cards of the usual width.
     .filter((variant) => !variant.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);
@@ -49,31 +49,32 @@ export function listLayoutCandidates(members: StageMembers): readonly LayoutCand
     arrangementsFor(members).flatMap(([shape, clientArrangement, penalty]): readonly LayoutCandidate[] => {
       const rolePenaltyFactor = hasBacklogSpace(variant) ? 1 : PENALTY_FACTORS.noRole;
       const candidate: LayoutCandidate = {
-        form: variant,
+        variant,
         shape,
-        seating: clientArrangement,
+        clientArrangement,
         spacing: "airy",
-        worth: variant.worth * penalty * rolePenaltyFactor,
+        score: variant.score * penalty * rolePenaltyFactor,
       };
       if (shape === "map")
-        return [candidate, { ...candidate, spacing: "cramped", worth: candidate.worth * PENALTY_FACTORS.cramped }];
+        return [candidate, { ...candidate, spacing: "cramped", score: candidate.score * PENALTY_FACTORS.cramped }];
       if (variant.isTerse || variant.isNarrow) return [{ ...candidate, spacing: "tight" }];
       return isLarge || (variant.detail === "plain" && variant.textSize === SMALL_TEXT_SIZE)
-        ? [candidate, { ...candidate, spacing: "tight", worth: candidate.worth * PENALTY_FACTORS.tight }]
+        ? [candidate, { ...candidate, spacing: "tight", score: candidate.score * PENALTY_FACTORS.tight }]
         : [candidate];
     }),
   );
-  return plans.sort((a, b) => b.worth - a.worth);
+  return plans.sort((a, b) => b.score - a.score);
 }
 
 function arrangementsFor(members: StageMembers): readonly (readonly [StageShape, ClientArrangement, worth: number])[] {
-  const { ring, clients, regions = [], gaps = [] } = members;
+  const { ring, clients, regions = [], regionRoundTrips = [] } = members;
   if (clients.length >= CLIENT_COLUMNS_THRESHOLD)
     return [
       ["ring", "columns", 1],
       ["ring", "none", PENALTY_FACTORS.noClients],
     ];
-  const canDrawAsMap = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
+  const canDrawAsMap =
+    regionRoundTrips.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
   const penalty = canDrawAsMap ? PENALTY_FACTORS.noMap : 1;
   return [
     ...(canDrawAsMap ? ([["map", "between", 1]] as const) : []),
@@ -81,6 +82,6 @@ function arrangementsFor(members: StageMembers): readonly (readonly [StageShape,
     ["ring", "beside", penalty],
     ["ring", "between", penalty * PENALTY_FACTORS.between],
     ["ring", "columns", penalty * PENALTY_FACTORS.columns],
-    ["ring", "none", penalty * (members.forms ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
+    ["ring", "none", penalty * (members.variants ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
   ];
 }

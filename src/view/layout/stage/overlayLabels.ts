@@ -8,12 +8,12 @@ import type { StageLayout } from "./stageLayout.ts";
 /** Marks `boxes` as taken, and hides the message rates that they would cover. */
 export function withOverlayLabels(layout: StageLayout, boxes: readonly Box[]): StageLayout {
   const links = layout.links.map((link) =>
-    boxes.some((box) => overlapArea(box, labelBox(link.labelAt)) > 0) ? { ...link, hasRateRoom: false } : link,
+    boxes.some((box) => overlapArea(box, labelBox(link.labelCentre)) > 0) ? { ...link, hasRoomForRate: false } : link,
   );
-  return { ...layout, links, taken: withBoxes(layout.taken, boxes) };
+  return { ...layout, links, obstacles: withBoxes(layout.obstacles, boxes) };
 }
 
 /** How many places for a link's label are under `box`. Such a label appears only if the link is slow, lossy or busy. */
 export function countLinkLabelsUnder(box: Box, { links }: StageLayout): number {
-  return links.filter(({ labelAt }) => overlapArea(box, labelBox(labelAt)) > 0).length;
+  return links.filter(({ labelCentre }) => overlapArea(box, labelBox(labelCentre)) > 0).length;
 }

@@ -6,14 +6,14 @@ import { MIN_TERM_RADIUS, SMALL_TEXT_SIZE } from "./stageSizes.ts";
 const PROJECTOR_TEXT_SIZES_PX = [24, 21, 18];
 
 /** Whether the layout shows terms, lag, queues, and the same clients and region map as `baseLayout`. */
-function isComplete({ sizes, clients, isCrowd, mapScale }: StageLayout, baseLayout: StageLayout): boolean {
+function isComplete({ sizes, clients, hasClientColumns, mapScale }: StageLayout, baseLayout: StageLayout): boolean {
   return (
-    sizes.disc >= MIN_TERM_RADIUS &&
+    sizes.discRadius >= MIN_TERM_RADIUS &&
     (!sizes.isTerse ||
-      (sizes.copy !== undefined && sizes.shows === "words") ||
+      (sizes.copySpace !== undefined && sizes.visibleParts === "words") ||
       (sizes.backlogLines > 0 && !sizes.showsIndex)) &&
     clients.length >= baseLayout.clients.length &&
-    isCrowd === baseLayout.isCrowd &&
+    hasClientColumns === baseLayout.hasClientColumns &&
     (mapScale === undefined) === (baseLayout.mapScale === undefined)
   );
 }

@@ -25,7 +25,7 @@ export function findSpaceBeside(
   size: StageSize,
   otherBoxes: readonly Box[],
 ): Box | undefined {
-  const obstacles = withBoxes({ ...layout.taken, walls: [] }, otherBoxes);
+  const obstacles = withBoxes({ ...layout.obstacles, partitionLines: [] }, otherBoxes);
   const listCandidatesAtGap = (extraGap: number) =>
     candidateBoxesAround(replica, size, { ...layout, sizes: { ...layout.sizes, cardGap: extraGap } }).toSorted(
       (a, b) => a.y - b.y,
@@ -41,9 +41,9 @@ export function findSpaceBeside(
     .map((candidates) => findBestFreeBox(candidates.filter(isOwn), obstacles))
     .find((candidate) => candidate !== undefined);
   if (nearBox !== undefined) return nearBox;
-  const { reach } = layout.sizes;
+  const { outerRadius } = layout.sizes;
   const grid = GRID_OFFSETS.map(({ x, y }) =>
-    boxCentredAt({ x: replica.x + x * reach, y: replica.y + y * reach }, size),
+    boxCentredAt({ x: replica.x + x * outerRadius, y: replica.y + y * outerRadius }, size),
   );
   return grid.find((candidate) => isOwn(candidate) && isBoxFree(candidate, obstacles));
 }
@@ -65,18 +65,18 @@ function placeLossNote(layout: StageLayout, replica: ReplicaLayout): Box | undef
   const surroundingBoxes = LOSS_NOTE_SIZES.toReversed().flatMap(
     (size) => findSpaceBeside(layout, replica, size, []) ?? [],
   );
-  return findBestFreeBox([...stackedBoxes, ...surroundingBoxes], layout.taken);
+  return findBestFreeBox([...stackedBoxes, ...surroundingBoxes], layout.obstacles);
 }
 
 /** Gives `loser` a note on its lost writes, if the plain drawing has space for one. */
 export function withLossNote(layout: StageLayout, loser: ReplicaId | undefined): StageLayout {
-  const { replicas, sizes, taken } = layout;
+  const { replicas, sizes, obstacles } = layout;
   const replica = replicas.find(({ replicaId }) => replicaId === loser);
-  if (replica === undefined || sizes.detail !== "plain" || (replica.own ?? sizes).isTerse) return layout;
+  if (replica === undefined || sizes.detail !== "plain" || (replica.ownSizes ?? sizes).isTerse) return layout;
   const lossNote = placeLossNote(layout, replica);
   return {
     ...layout,
     replicas: replicas.map((candidate) => (candidate === replica ? { ...candidate, lossNote } : candidate)),
-    taken: withBoxes(taken, [lossNote]),
+    obstacles: withBoxes(obstacles, [lossNote]),
   };
 }

@@ -19,22 +19,26 @@ const OFFSETS = [0, 0.5, -0.5].flatMap((shift) => [
 ]);
 
 export function withSpareClientLabels(layout: StageLayout): StageLayout {
-  let { taken } = layout;
+  let { obstacles } = layout;
   const spareLabels = new Map<ClientId, Box>();
-  for (const { clientId, pill, label } of layout.clients) {
+  for (const { clientId, clientBox, label } of layout.clients) {
     if (label !== undefined) continue;
-    const centre = centreOf(pill);
+    const centre = centreOf(clientBox);
     const candidates = LABEL_SIZES.flatMap((size) =>
       OFFSETS.map((offset) => {
         const edge = size.width / 2 + LABEL_GAP_PX;
-        const x = clampBetween(edge, centre.x + offset.x * (pill.width / 2 + edge), layout.size.width - edge);
-        return boxCentredAt({ x, y: centre.y + offset.y * ((pill.height + size.height) / 2 + LABEL_GAP_PX) }, size);
+        const x = clampBetween(edge, centre.x + offset.x * (clientBox.width / 2 + edge), layout.size.width - edge);
+        return boxCentredAt(
+          { x, y: centre.y + offset.y * ((clientBox.height + size.height) / 2 + LABEL_GAP_PX) },
+          size,
+        );
       }),
     );
-    const spareLabel = findBestFreeBox(candidates, taken) ?? findBestFreeBox(candidates, { ...taken, walls: [] });
-    taken = withBoxes(taken, [spareLabel]);
+    const spareLabel =
+      findBestFreeBox(candidates, obstacles) ?? findBestFreeBox(candidates, { ...obstacles, partitionLines: [] });
+    obstacles = withBoxes(obstacles, [spareLabel]);
     if (spareLabel !== undefined) spareLabels.set(clientId, spareLabel);
   }
   // Unless an item is followed, these captions appear only on demand.
-  return { ...layout, spareLabels, taken: layout.sizes.copy ? taken : layout.taken };
+  return { ...layout, spareLabels, obstacles: layout.sizes.copySpace ? obstacles : layout.obstacles };
 }

@@ -16,7 +16,7 @@ import type { DisplayVariant, StageScope, StageSize } from "./stageSizes.ts";
 /** A client and the replica it is drawn next to when there is no partition. */
 export interface ClientHome {
   readonly clientId: ClientId;
-  readonly home: ReplicaId;
+  readonly homeReplica: ReplicaId;
   /** The replica that the client has turned to because its home is down, paused, slowed or cut off. */
   readonly fallback?: ReplicaId | undefined;
 }
@@ -25,7 +25,7 @@ export interface ClientHome {
 export interface DistantReplica {
   readonly replicaId: ReplicaId;
   /** Latency added to the configured latency of its links. */
-  readonly distance: Micros;
+  readonly extraLatency: Micros;
   /** How many distance steps outside the ring the replica is drawn. */
   readonly step: number;
 }
@@ -47,13 +47,13 @@ export interface StageMembers {
   /** Regions, whose replicas are drawn together; undefined when there are none. */
   readonly regions?: readonly Region[];
   /** Round trips between all pairs of regions; undefined when they are hardly longer than those within a region. */
-  readonly gaps?: readonly RegionRoundTrip[];
-  readonly far?: readonly DistantReplica[];
+  readonly regionRoundTrips?: readonly RegionRoundTrip[];
+  readonly distantReplicas?: readonly DistantReplica[];
   readonly controller?: ControllerBox;
   /** Level of detail. Defaults to "all". */
   readonly scope?: StageScope;
   /** Replaces the scope's display variants while an item is followed. */
-  readonly forms?: readonly DisplayVariant[] | undefined;
+  readonly variants?: readonly DisplayVariant[] | undefined;
   /** True if the cards need space for the index indicator. */
   readonly showsIndex?: boolean;
 }
@@ -63,41 +63,41 @@ export interface NonVoter {
   readonly replicaId: ReplicaId;
   readonly isRemoved?: boolean;
   /** True if the replica is both removed and down. It is drawn small, and omitted if it does not fit. */
-  readonly isSpent: boolean;
+  readonly isRetired: boolean;
   /** The voter to place it near, such as one in the same region. */
-  readonly near?: ReplicaId | undefined;
+  readonly nearVoter?: ReplicaId | undefined;
 }
 
 /** The replicas of a lesson in which the membership changes. */
 export interface ReservedPlaces {
   /** How many replicas the run starts with, and how many it will have created by its end. */
-  readonly initial: number;
+  readonly initialCount: number;
   readonly total: number;
   /** Replicas that the lesson has mentioned but that do not exist yet. */
-  readonly announced: readonly ReplicaId[];
+  readonly announcedReplicas: readonly ReplicaId[];
   /** The replica on whose side of a partition the announced replicas will start. */
-  readonly beside?: ReplicaId | undefined;
+  readonly sameSideAs?: ReplicaId | undefined;
 }
 
 /** The members, plus the temporary state that affects the layout around them. */
 export interface StageInput extends StageMembers {
   readonly groups: readonly (readonly Address[])[];
   /** The groups of a healed partition whose line is still drawn. */
-  readonly healed?: readonly (readonly Address[])[] | undefined;
+  readonly healedGroups?: readonly (readonly Address[])[] | undefined;
   /** True while the narration refers to the logs, whose cells then show their terms. */
-  readonly readsLogs?: boolean;
+  readonly showsLogTerms?: boolean;
   /** Replicas that need a badge for a machine fault. */
-  readonly faulty?: readonly ReplicaId[];
+  readonly faultyIds?: readonly ReplicaId[];
   /** The replica whose card reports lost writes that only it had stored. */
-  readonly loser?: ReplicaId | undefined;
+  readonly lossReplicaId?: ReplicaId | undefined;
   readonly inSync?: readonly ReplicaId[];
   readonly countdowns?: readonly Pick<Countdown, "kind" | "replicaId">[];
-  readonly reserved?: ReservedPlaces | undefined;
-  readonly outside?: readonly NonVoter[];
+  readonly reservedPlaces?: ReservedPlaces | undefined;
+  readonly nonVoters?: readonly NonVoter[];
   /** The replica, normally the leader, that is drawn linked to each active non-voter. */
-  readonly feeder?: ReplicaId | undefined;
+  readonly catchUpSource?: ReplicaId | undefined;
   /** The replica being dragged, the pointer's position, and its signed offset from the nearest distance step. */
-  readonly held?: { readonly replicaId: ReplicaId; readonly at: Point; readonly beyond: number } | undefined;
+  readonly dragged?: { readonly replicaId: ReplicaId; readonly point: Point; readonly stepOffset: number } | undefined;
 }
 
 /** How many replicas stay on the stage after they are removed and down. */
@@ -111,15 +111,18 @@ function listNonVoters({ replicas, config }: Frame, ring: readonly ReplicaId[]):
     const next = membership === "removed" ? (ring.find((id) => id > replicaId) ?? ring.at(-1)) : undefined;
     const nearVoter = region?.replicas.find((id) => ring.includes(id)) ?? next;
     return [
-      { replicaId, isRemoved: membership === "removed", isSpent: membership === "removed" && !alive, near: nearVoter },
+      { replicaId, isRemoved: membership === "removed", isRetired: membership === "removed" && !alive, nearVoter },
     ];
   });
-  const hiddenReplicas = nonVoters.filter(({ isSpent }) => isSpent).slice(0, -MAX_RETIRED_REPLICAS);
+  const hiddenReplicas = nonVoters.filter(({ isRetired }) => isRetired).slice(0, -MAX_RETIRED_REPLICAS);
   return nonVoters.filter((nonVoter) => !hiddenReplicas.includes(nonVoter));
 }
 
 /** A client that only has a faulty link keeps that link on the stage, so that the user can see and repair the fault. */
-function findFallback({ replicas, groups }: Frame, { clientId, home, readsAt }: ClientFrame): ReplicaId | undefined {
+function findFallback(
+  { replicas, groups }: Frame,
+  { clientId, homeReplica: home, readsAt }: ClientFrame,
+): ReplicaId | undefined {
   if (readsAt === home) return undefined;
   const homeReplica = replicas.find(({ replicaId }) => replicaId === home);
   const isHealthy =
@@ -130,23 +133,23 @@ function findFallback({ replicas, groups }: Frame, { clientId, home, readsAt }: 
 /** `frame` must exclude replicas that have left. */
 export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageInput {
   const { cluster } = frame.config;
-  const ring = frame.group === undefined ? replicaIds(frame.replicas.length) : votersOf(frame.group.members);
+  const ring = frame.membership === undefined ? replicaIds(frame.replicas.length) : votersOf(frame.membership.members);
   const regions = cluster.regions
     .map((region) => ({ ...region, replicas: region.replicas.filter((id) => ring.includes(id)) }))
     .filter(({ replicas }) => replicas.length > 0);
   return {
     ring,
-    outside: listNonVoters(frame, ring),
+    nonVoters: listNonVoters(frame, ring),
     clients: frame.clients.map((client) => {
       // A removed replica's client moves straight to the position it will have after that replica has left.
-      const next = ring.find((id) => id >= client.home) ?? ring[0] ?? client.home;
+      const next = ring.find((id) => id >= client.homeReplica) ?? ring[0] ?? client.homeReplica;
       // It stays in its region, even if the replica that it now uses is in another.
       const regionReplicas = regions.find(({ name }) => name === client.region)?.replicas ?? [];
-      const home = regionReplicas.includes(next) ? next : (regionReplicas[0] ?? next);
+      const homeReplica = regionReplicas.includes(next) ? next : (regionReplicas[0] ?? next);
       return {
         clientId: client.clientId,
-        home,
-        fallback: home === next ? findFallback(frame, client) : client.readsAt,
+        homeReplica,
+        fallback: homeReplica === next ? findFallback(frame, client) : client.readsAt,
       };
     }),
     groups: frame.groups,
@@ -158,23 +161,25 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageI
 
 /** A key that changes exactly when the replicas have to be placed again. */
 export function membersKey({ width, height }: StageSize, members: StageMembers): string {
-  const clients = members.clients.map(({ clientId, home }) => `${clientId}@${home}`);
+  const clients = members.clients.map(({ clientId, homeReplica }) => `${clientId}@${homeReplica}`);
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
-  const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
-  const distanceKeys = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
-  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${distanceKeys} ${JSON.stringify([members.controller, members.forms])}`;
+  const gaps = members.regionRoundTrips?.map(({ roundTrip }) => roundTrip);
+  const distanceKeys = members.distantReplicas?.map(
+    ({ replicaId, extraLatency, step }) => `${replicaId}:${extraLatency}:${step}`,
+  );
+  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${distanceKeys} ${JSON.stringify([members.controller, members.variants])}`;
 }
 
 /** A key that changes exactly when the non-voters must be placed again. */
-export function nonVotersKey({ outside = [] }: StageInput): string {
-  return outside
-    .map(({ replicaId, isSpent, isRemoved }) => `${replicaId}${isSpent ? "-" : isRemoved ? "~" : "+"}`)
+export function nonVotersKey({ nonVoters = [] }: StageInput): string {
+  return nonVoters
+    .map(({ replicaId, isRetired, isRemoved }) => `${replicaId}${isRetired ? "-" : isRemoved ? "~" : "+"}`)
     .join("");
 }
 
 /** A key that changes exactly when the layout has to be computed again. */
 export function layoutKey(size: StageSize, input: StageInput): string {
-  const { groups, healed, readsLogs, loser, faulty, feeder, held } = input;
-  const figuresKey = `${membersKey(size, input)} ${nonVotersKey(input)} ${input.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
-  return `${figuresKey} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([input.reserved, input.inSync, input.countdowns])}`;
+  const { groups, healedGroups, showsLogTerms, lossReplicaId, faultyIds, catchUpSource, dragged } = input;
+  const figuresKey = `${membersKey(size, input)} ${nonVotersKey(input)} ${input.clients.map(({ fallback }) => fallback)} ${catchUpSource} ${dragged?.point.x} ${dragged?.point.y}`;
+  return `${figuresKey} ${groups.join("|")} ${healedGroups?.join("|")} ${showsLogTerms} ${lossReplicaId} ${faultyIds} ${JSON.stringify([input.reservedPlaces, input.inSync, input.countdowns])}`;
 }

@@ -46,56 +46,56 @@ import type { StageSize } from "./stageSizes.ts";
 export interface ReplicaLayout extends ReplicaPosition {
   readonly card: CardPlacement;
   /** Box for the badge that lists the machine's faults. Undefined if there are none. */
-  readonly plate: AnchoredBox | undefined;
+  readonly faultBadge: AnchoredBox | undefined;
   /** Box for the note on lost writes that only this replica had. Without one, the card's title reports them. */
   readonly lossNote?: Box | undefined;
   /** Radius of the touch target. */
-  readonly touch: number;
+  readonly touchRadius: number;
 }
 
 export interface ClientLayout {
   readonly clientId: ClientId;
   /** The replica beside which the client stands: its home, or one on its own side of a partition. */
-  readonly anchor: ReplicaId;
-  readonly pill: Box;
+  readonly anchorReplica: ReplicaId;
+  readonly clientBox: Box;
   /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
   readonly label: Box | undefined;
   /** The edge of the client's box at which the label starts, so that it extends towards the replica. */
   readonly align: "start" | "end";
   /** Width of the margin that also reacts to touch. */
-  readonly touch: number;
+  readonly touchMargin: number;
 }
 
 /** The position of every element, in stage units. */
-export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScale" | "controller"> {
+export interface StageLayout extends Pick<StageFit, "area" | "sizes" | "mapScale" | "controller"> {
   readonly size: StageSize;
   readonly replicas: readonly ReplicaLayout[];
   /** Replicas that a lesson mentions before they join. */
-  readonly outlines?: readonly ReplicaLayout[];
+  readonly announcedReplicas?: readonly ReplicaLayout[];
   readonly clients: readonly ClientLayout[];
   /** Free space for a short caption, for clients without a `label`. */
   readonly spareLabels?: ReadonlyMap<ClientId, Box>;
   /** True if the clients are in side columns, where their links are only drawn on demand. */
-  readonly isCrowd: boolean;
+  readonly hasClientColumns: boolean;
   readonly links: readonly LinkLayout[];
-  readonly wall: PartitionBoundary | undefined;
+  readonly partitionBoundary: PartitionBoundary | undefined;
   /** Box for the partition's label. Undefined if it would cover something. */
-  readonly tag: PartitionLabel | undefined;
+  readonly partitionLabel: PartitionLabel | undefined;
   /** The line of a partition that has healed. */
-  readonly healed: PartitionBoundary | undefined;
+  readonly healedBoundary: PartitionBoundary | undefined;
   readonly regions: readonly RegionBox[];
   readonly inSync?: InSyncOutline;
   readonly countdowns?: readonly CountdownBox[];
   /** Everything that is always drawn, for overlays that need to find free space. */
-  readonly taken: Obstacles;
+  readonly obstacles: Obstacles;
   /** The path of messages between two replicas or clients; undefined when one of them is not on the stage. */
   readonly pathBetween: (from: Address, to: Address) => LinkPath | undefined;
 }
 
 /** The layout steps that are loaded lazily through `fullLayout.ts`. */
 export interface LazyLayoutSteps {
-  readonly withFarLinks: typeof withDistantLinks;
-  readonly wallBetween: typeof computePartitionBoundary;
+  readonly withDistantLinks: typeof withDistantLinks;
+  readonly computePartitionBoundary: typeof computePartitionBoundary;
   readonly findAskedReplica: typeof findAskedReplica;
   readonly placePartitionLabel: typeof placePartitionLabel;
   readonly placeRegions: typeof placeRegions;
@@ -113,37 +113,37 @@ export function computeStageLayout(
   fit: StageFit = findBestFit(size, input),
   lazySteps?: LazyLayoutSteps,
 ): StageLayout {
-  const { field, sizes, mapScale, stands, cards, shops, controller } = fit;
-  const hasClientColumns = fit.seating === "columns";
+  const { area, sizes, mapScale, positions, cards, clientPlacements, controller } = fit;
+  const hasClientColumns = fit.clientArrangement === "columns";
   const unroutedLinks = buildLinks(fit, input, createPathLookup(size, fit, [], []));
   const fixedObstacles: Obstacles = {
     size,
-    discs: stands.map((position) => replicaDisc(position, sizes)),
-    boxes: [...cards, ...shops.flatMap(clientBoxes), ...(controller ? [controller] : [])],
-    walls: [],
+    discs: positions.map((position) => replicaDisc(position, sizes)),
+    boxes: [...cards, ...clientPlacements.flatMap(clientBoxes), ...(controller ? [controller] : [])],
+    partitionLines: [],
     links: unroutedLinks.flatMap(({ from, path }) => (hasClientColumns && isClient(from) ? [] : flattenPath(path))),
   };
-  const partitionBoundary = lazySteps?.wallBetween(input.groups, fit, unroutedLinks, fixedObstacles);
+  const partitionBoundary = lazySteps?.computePartitionBoundary(input.groups, fit, unroutedLinks, fixedObstacles);
   const healedBoundary =
     input.groups.length > 0
       ? undefined
-      : lazySteps?.wallBetween(input.healed ?? [], fit, unroutedLinks, fixedObstacles);
-  const statusIconBoxes = shops.map(({ pill }) => ({
-    ...inflateBox(pill, STATUS_ICON_OVERHANG),
+      : lazySteps?.computePartitionBoundary(input.healedGroups ?? [], fit, unroutedLinks, fixedObstacles);
+  const statusIconBoxes = clientPlacements.map(({ clientBox }) => ({
+    ...inflateBox(clientBox, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,
   }));
   const lines = partitionBoundary?.lines.flatMap(segmentsOf) ?? [];
   const partitionLines = [...lines, ...(partitionBoundary?.marks.flatMap(segmentsOf) ?? [])];
-  const regions = lazySteps?.placeRegions(input.regions ?? [], fit, { ...fixedObstacles, walls: partitionLines }) ?? [];
+  const regions = lazySteps?.placeRegions(input.regions ?? [], fit, { ...fixedObstacles, partitionLines }) ?? [];
   const titles = regions.map(({ label }) => label);
-  const tag =
+  const partitionLabel =
     partitionBoundary &&
     lazySteps?.placePartitionLabel(
       partitionBoundary.lines,
       withBoxes(fixedObstacles, [...statusIconBoxes, ...titles]),
       sizes,
     );
-  const obstaclesWithBoundary = withBoxes({ ...fixedObstacles, walls: partitionLines }, [tag, ...titles]);
+  const obstaclesWithBoundary = withBoxes({ ...fixedObstacles, partitionLines }, [partitionLabel, ...titles]);
   const pathBetween = createPathLookup(size, fit, lines, input.groups);
   const drawnLinks = buildLinks(fit, input, pathBetween, ({ clientId, owner }) => {
     const client = input.clients.find((candidate) => candidate.clientId === clientId);
@@ -152,53 +152,55 @@ export function computeStageLayout(
       partitionGroupIndex(input.groups, clientId) === partitionGroupIndex(input.groups, owner.replicaId);
     const askedReplica = client && isOnOwnSide ? lazySteps?.findAskedReplica(client, fit, input.groups) : undefined;
     // A link across a bend of the partition line would look blocked, so it stays with the replica beside the client.
-    return askedReplica !== undefined && pathBetween(clientId, askedReplica)?.wallAt === undefined
+    return askedReplica !== undefined && pathBetween(clientId, askedReplica)?.partitionFraction === undefined
       ? askedReplica
       : undefined;
   });
   const gaps: DistanceLabels = lazySteps?.placeRegionDistances(drawnLinks, input, obstaclesWithBoundary, regions) ?? {
-    distant: new Map(),
-    taken: obstaclesWithBoundary,
+    overridesByLink: new Map(),
+    obstacles: obstaclesWithBoundary,
   };
-  const distances = lazySteps?.withFarLinks(drawnLinks, input, gaps) ?? gaps;
-  const replicas = replicasOf(fit, input, distances.taken, lazySteps);
+  const distances = lazySteps?.withDistantLinks(drawnLinks, input, gaps) ?? gaps;
+  const replicas = replicasOf(fit, input, distances.obstacles, lazySteps);
   const obstacles = withBoxes(
-    distances.taken,
-    replicas.map(({ plate }) => plate),
+    distances.obstacles,
+    replicas.map(({ faultBadge }) => faultBadge),
   );
-  const links = withLabels(drawnLinks, { ...distances, taken: obstacles });
+  const links = withLabels(drawnLinks, { ...distances, obstacles });
   const clients = clientsOf(fit, replicas);
   return {
     size,
-    field,
+    area,
     sizes,
     mapScale,
     controller,
     replicas,
     clients,
-    isCrowd: hasClientColumns,
+    hasClientColumns,
     links,
-    wall: partitionBoundary,
-    tag,
-    healed: healedBoundary,
+    partitionBoundary,
+    partitionLabel,
+    healedBoundary,
     regions,
-    taken: obstacles,
+    obstacles,
     pathBetween,
   };
 }
 
 function buildLinks(
-  { links, shops }: StageFit,
-  { ring, outside = [] }: StageInput,
+  { links, clientPlacements }: StageFit,
+  { ring, nonVoters = [] }: StageInput,
   pathBetween: StageLayout["pathBetween"],
   findTargetReplica?: (client: ClientPlacement) => ReplicaId | undefined,
 ): readonly DrawnLink[] {
-  const members = [...ring, ...outside.flatMap(({ replicaId, isRemoved }) => (isRemoved ? [] : replicaId))];
+  const members = [...ring, ...nonVoters.flatMap(({ replicaId, isRemoved }) => (isRemoved ? [] : replicaId))];
   const endpointPairs = [
     ...links.map(({ a, b }) => [a.replicaId, b.replicaId] as const),
     // These have no path in a cluster without a controller.
     ...members.map((id) => [id, CONTROLLER] as const),
-    ...shops.map((client) => [client.clientId, findTargetReplica?.(client) ?? client.owner.replicaId] as const),
+    ...clientPlacements.map(
+      (client) => [client.clientId, findTargetReplica?.(client) ?? client.owner.replicaId] as const,
+    ),
   ];
   return endpointPairs.flatMap(([from, to]) => {
     const path = pathBetween(from, to);
@@ -219,14 +221,16 @@ function approximateWithDiscs({ x, y, width, height }: Box, padding: number): re
 /** Returns a function for the path between two figures. It computes each path once, when it is needed. */
 function createPathLookup(
   size: StageSize,
-  { stands, cards, shops, sizes, seating, controller }: StageFit,
+  { positions, cards, clientPlacements, sizes, clientArrangement, controller }: StageFit,
   partitionLines: readonly Segment[],
   groups: StageInput["groups"],
 ): StageLayout["pathBetween"] {
-  const discs = new Map<Address, Circle>(stands.map((position) => [position.replicaId, replicaDisc(position, sizes)]));
+  const discs = new Map<Address, Circle>(
+    positions.map((position) => [position.replicaId, replicaDisc(position, sizes)]),
+  );
   const shapeByAddress = new Map<Address, Circle | Box>([
     ...discs,
-    ...shops.map(({ clientId, pill }) => [clientId, pill] as const),
+    ...clientPlacements.map(({ clientId, clientBox }) => [clientId, clientBox] as const),
   ]);
   if (controller) shapeByAddress.set(CONTROLLER, controller);
   const pathCache = new Map<string, LinkPath>();
@@ -238,20 +242,25 @@ function createPathLookup(
     if (a === undefined || b === undefined || a === b) return undefined;
     // Leave space for a partition line between a glyph and a passing link.
     const otherDiscs = [...discs.values()].flatMap((disc) =>
-      disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.air }],
+      disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.minGap }],
     );
     // Non-voters are placed last, so their links must route around the existing cards and clients.
-    if (!isClient(first) && stands.some(({ replicaId, own }) => own && (replicaId === from || replicaId === to)))
+    if (
+      !isClient(first) &&
+      positions.some(({ replicaId, ownSizes }) => ownSizes && (replicaId === from || replicaId === to))
+    )
       otherDiscs.push(
-        ...[...cards, ...shops.map(({ pill }) => pill)].flatMap((box) => approximateWithDiscs(box, sizes.air)),
+        ...[...cards, ...clientPlacements.map(({ clientBox }) => clientBox)].flatMap((box) =>
+          approximateWithDiscs(box, sizes.minGap),
+        ),
       );
     const areOnSameSide = partitionGroupIndex(groups, from) === partitionGroupIndex(groups, to);
     // A curve must stay on the stage, and a link within one group must not cross the partition line.
     const isAllowed = (bentPath: LinkPath) =>
       flattenPath(bentPath).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
-      !(areOnSameSide && withPartitionCrossing(bentPath, partitionLines).wallAt !== undefined);
+      !(areOnSameSide && withPartitionCrossing(bentPath, partitionLines).partitionFraction !== undefined);
     // The partition line ignores the links of clients in columns, so it may cross one without blocking its messages.
-    const mayPassBehind = seating === "columns" && isClient(first) && areOnSameSide;
+    const mayPassBehind = clientArrangement === "columns" && isClient(first) && areOnSameSide;
     const path = withPartitionCrossing(
       routeLink(a, b, otherDiscs, sizes.linkGap, isAllowed),
       mayPassBehind ? [] : partitionLines,
@@ -265,40 +274,44 @@ const TOUCH_TARGET_PX = { replica: 22, client: 8 };
 
 function replicasOf(
   fit: StageFit,
-  { faulty = [] }: StageInput,
+  { faultyIds = [] }: StageInput,
   initialObstacles: Obstacles,
   lazySteps?: LazyLayoutSteps,
 ): readonly ReplicaLayout[] {
-  const { stands, cards, shops, sizes } = fit;
+  const { positions, cards, clientPlacements, sizes } = fit;
   let obstacles = initialObstacles;
   return cards.map((card) => {
     const { owner } = card;
-    const faultBadge = faulty.includes(owner.replicaId) ? lazySteps?.placeFaultBadge(owner, fit, obstacles) : undefined;
+    const faultBadge = faultyIds.includes(owner.replicaId)
+      ? lazySteps?.placeFaultBadge(owner, fit, obstacles)
+      : undefined;
     obstacles = withBoxes(obstacles, [faultBadge]);
     const touchRadius = Math.min(
-      Math.max(TOUCH_TARGET_PX.replica, (owner.own ?? sizes).reach),
-      ...stands.flatMap((position) => (position === owner ? [] : [distance(owner, position) / 2])),
-      ...shops.map(({ pill }) => distanceToBox(owner, pill)),
+      Math.max(TOUCH_TARGET_PX.replica, (owner.ownSizes ?? sizes).outerRadius),
+      ...positions.flatMap((position) => (position === owner ? [] : [distance(owner, position) / 2])),
+      ...clientPlacements.map(({ clientBox }) => distanceToBox(owner, clientBox)),
     );
-    return { ...owner, card, plate: faultBadge, touch: touchRadius };
+    return { ...owner, card, faultBadge, touchRadius };
   });
 }
 
-function clientsOf({ shops }: StageFit, replicas: readonly ReplicaLayout[]): readonly ClientLayout[] {
-  return shops.map(({ clientId, owner, pill, label }) => {
+function clientsOf({ clientPlacements }: StageFit, replicas: readonly ReplicaLayout[]): readonly ClientLayout[] {
+  return clientPlacements.map(({ clientId, owner, clientBox, label }) => {
     const clearance = Math.min(
-      ...shops.flatMap((placement) => (placement.pill === pill ? [] : [gapBetween(pill, placement.pill) / 2])),
+      ...clientPlacements.flatMap((placement) =>
+        placement.clientBox === clientBox ? [] : [gapBetween(clientBox, placement.clientBox) / 2],
+      ),
       // The margin has corners, which reach further than its sides.
-      ...replicas.map((replica) => (distanceToBox(replica, pill) - replica.touch) / Math.SQRT2),
+      ...replicas.map((replica) => (distanceToBox(replica, clientBox) - replica.touchRadius) / Math.SQRT2),
     );
-    const align = centreOf(pill).x < owner.x ? "start" : "end";
+    const align = centreOf(clientBox).x < owner.x ? "start" : "end";
     return {
       clientId,
-      anchor: owner.replicaId,
-      pill,
+      anchorReplica: owner.replicaId,
+      clientBox,
       label,
       align,
-      touch: clampBetween(0, Math.floor(clearance), TOUCH_TARGET_PX.client),
+      touchMargin: clampBetween(0, Math.floor(clearance), TOUCH_TARGET_PX.client),
     };
   });
 }

@@ -32,7 +32,7 @@ export interface CopySpace extends StageSize {
 export interface DisplayVariant {
   readonly detail: CardDetail;
   /** The parts of a card that are drawn. */
-  readonly shows: "words" | "log" | "nothing";
+  readonly visibleParts: "words" | "log" | "nothing";
   /** True if a card fits only one short word. */
   readonly isTerse: boolean;
   /** True if a plain card is only as wide as its label for lag and queue. */
@@ -46,55 +46,55 @@ export interface DisplayVariant {
   /** The space reserved for the caption about a client's last request. */
   readonly clientLabel?: StageSize | undefined;
   /** Defined while an item is followed. */
-  readonly copy?: CopySpace | undefined;
+  readonly copySpace?: CopySpace | undefined;
   /** True if the followed item's label replaces the log. */
   readonly hidesLog?: boolean;
   /**
    * Score multiplier. The most detailed variant wins until its scale falls below this fraction of this variant's scale.
    */
-  readonly worth: number;
+  readonly score: number;
   /** Minimum glyph scale for this amount of text. */
-  readonly least: number;
+  readonly minScale: number;
 }
 
 export const SMALL_TEXT_SIZE = 13;
 export const LARGE_TEXT_SIZE = 17;
 
-export const WORDS = {
-  shows: "words",
+export const BASE_VARIANT = {
+  visibleParts: "words",
   isTerse: false,
   isNarrow: false,
   hasNote: false,
   backlogLines: 0,
   textSize: SMALL_TEXT_SIZE,
-  least: 0.5,
+  minScale: 0.5,
 } as const;
-const TERSE_VARIANT = { ...WORDS, isTerse: true, least: 0.24 } as const;
+const TERSE_VARIANT = { ...BASE_VARIANT, isTerse: true, minScale: 0.24 } as const;
 
 /** Ordered from most to least detailed. */
 const DETAILED_VARIANTS: readonly DisplayVariant[] = [
-  { ...WORDS, detail: "full", hasNote: true, clientLabel: { width: 184, height: 40 }, least: 0.85, worth: 1 },
-  { ...WORDS, detail: "full", hasNote: true, worth: 0.88 },
-  { ...WORDS, detail: "full", worth: 0.78 },
-  { ...WORDS, detail: "short", hasNote: true, worth: 0.55 },
-  { ...TERSE_VARIANT, detail: "mini", worth: 0.46 },
-  { ...TERSE_VARIANT, detail: "mini", shows: "log", worth: 0.3 },
-  { ...TERSE_VARIANT, detail: "mini", shows: "nothing", least: 0.18, worth: 0.17 },
+  { ...BASE_VARIANT, detail: "full", hasNote: true, clientLabel: { width: 184, height: 40 }, minScale: 0.85, score: 1 },
+  { ...BASE_VARIANT, detail: "full", hasNote: true, score: 0.88 },
+  { ...BASE_VARIANT, detail: "full", score: 0.78 },
+  { ...BASE_VARIANT, detail: "short", hasNote: true, score: 0.55 },
+  { ...TERSE_VARIANT, detail: "mini", score: 0.46 },
+  { ...TERSE_VARIANT, detail: "mini", visibleParts: "log", score: 0.3 },
+  { ...TERSE_VARIANT, detail: "mini", visibleParts: "nothing", minScale: 0.18, score: 0.17 },
 ];
 
 const PLAIN_VARIANTS: readonly DisplayVariant[] = [
-  { ...WORDS, detail: "plain", backlogLines: 2, textSize: LARGE_TEXT_SIZE, least: 0.85, worth: 1.25 },
-  { ...WORDS, detail: "plain", backlogLines: 2, textSize: 15, least: 0.8, worth: 1.16 },
-  { ...WORDS, detail: "plain", backlogLines: 1, textSize: 15, worth: 1.06 },
-  { ...WORDS, detail: "plain", backlogLines: 1, least: 0.48, worth: 1 },
-  { ...WORDS, detail: "plain", backlogLines: 1, isNarrow: true, least: 0.55, worth: 0.84 },
-  { ...WORDS, detail: "plain", textSize: 15, worth: 0.88 },
-  { ...WORDS, detail: "plain", worth: 0.82 },
-  { ...TERSE_VARIANT, detail: "plain", backlogLines: 2, worth: 0.76 },
-  { ...TERSE_VARIANT, detail: "plain", backlogLines: 1, worth: 0.66 },
-  { ...TERSE_VARIANT, detail: "plain", worth: 0.43 },
-  { ...TERSE_VARIANT, detail: "plain", shows: "log", worth: 0.32 },
-  { ...TERSE_VARIANT, detail: "plain", shows: "nothing", least: 0.18, worth: 0.18 },
+  { ...BASE_VARIANT, detail: "plain", backlogLines: 2, textSize: LARGE_TEXT_SIZE, minScale: 0.85, score: 1.25 },
+  { ...BASE_VARIANT, detail: "plain", backlogLines: 2, textSize: 15, minScale: 0.8, score: 1.16 },
+  { ...BASE_VARIANT, detail: "plain", backlogLines: 1, textSize: 15, score: 1.06 },
+  { ...BASE_VARIANT, detail: "plain", backlogLines: 1, minScale: 0.48, score: 1 },
+  { ...BASE_VARIANT, detail: "plain", backlogLines: 1, isNarrow: true, minScale: 0.55, score: 0.84 },
+  { ...BASE_VARIANT, detail: "plain", textSize: 15, score: 0.88 },
+  { ...BASE_VARIANT, detail: "plain", score: 0.82 },
+  { ...TERSE_VARIANT, detail: "plain", backlogLines: 2, score: 0.76 },
+  { ...TERSE_VARIANT, detail: "plain", backlogLines: 1, score: 0.66 },
+  { ...TERSE_VARIANT, detail: "plain", score: 0.43 },
+  { ...TERSE_VARIANT, detail: "plain", visibleParts: "log", score: 0.32 },
+  { ...TERSE_VARIANT, detail: "plain", visibleParts: "nothing", minScale: 0.18, score: 0.18 },
 ];
 
 /** Whether a card has lines for lag and queue in addition to the line for the role. */
@@ -109,11 +109,11 @@ const PRESENTED_VARIANTS = PLAIN_VARIANTS.filter(
 
 /** Each scope's variants, and its maximum scale for a cluster of three replicas. */
 export const STAGE_SCOPES: Readonly<
-  Record<StageScope, { readonly forms: readonly DisplayVariant[]; readonly largest: number }>
+  Record<StageScope, { readonly variants: readonly DisplayVariant[]; readonly maxScale: number }>
 > = {
-  all: { forms: DETAILED_VARIANTS, largest: 1.3 },
-  plain: { forms: PLAIN_VARIANTS, largest: 1.5 },
-  presented: { forms: PRESENTED_VARIANTS, largest: 1.5 },
+  all: { variants: DETAILED_VARIANTS, maxScale: 1.3 },
+  plain: { variants: PLAIN_VARIANTS, maxScale: 1.5 },
+  presented: { variants: PRESENTED_VARIANTS, maxScale: 1.5 },
 };
 
 export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof computeGlyphSizes>> {
@@ -123,7 +123,7 @@ export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof c
   readonly cellWidth: number;
   readonly cellHeight: number;
   /** True when the first digit of a term fits into a cell of the log. */
-  readonly cellDigits: boolean;
+  readonly showsCellDigits: boolean;
   readonly card: StageSize;
   /** True if a card has space for the index indicator below its log. */
   readonly showsIndex: boolean;
@@ -132,9 +132,9 @@ export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof c
   /** Gap between a glyph and its links. Small enough that a partition line passing the glyph still crosses them. */
   readonly linkGap: number;
   /** Minimum gap between elements of different replicas, so that a partition line can pass. */
-  readonly air: number;
+  readonly minGap: number;
   /** The button of a client. */
-  readonly pill: StageSize;
+  readonly clientSize: StageSize;
   /** Factor for the size of the dots that show messages. */
   readonly messageScale: number;
 }
@@ -189,26 +189,26 @@ export function stageSizes(scope: StageScope, variant: DisplayVariant, scale: nu
     scale,
     cellWidth,
     cellHeight,
-    cellDigits: variant.detail === "full",
+    showsCellDigits: variant.detail === "full",
     card: showsIndex ? withIndexSpace(card, variant) : card,
     showsIndex,
     cardGap: clampBetween(4, 9 * scale, 12),
     linkGap: minGap / 2 - 2,
-    air: minGap,
-    pill: pillSize(variant, scale),
+    minGap,
+    clientSize: pillSize(variant, scale),
     messageScale: clampBetween(0.62, scale, 1.15),
   };
 }
 
 /** The browser lays out the text within this size, and drops words that do not fit. */
 function cardSize(
-  { detail, shows, isTerse, isNarrow, hasNote, backlogLines, textSize }: DisplayVariant,
+  { detail, visibleParts, isTerse, isNarrow, hasNote, backlogLines, textSize }: DisplayVariant,
   cellWidth: number,
   cellHeight: number,
 ): StageSize {
   const log = LOG_CELLS * cellWidth;
-  if (shows === "nothing") return { width: 0, height: 0 };
-  if (shows === "log") return { width: log, height: cellHeight + 4 };
+  if (visibleParts === "nothing") return { width: 0, height: 0 };
+  if (visibleParts === "log") return { width: log, height: cellHeight + 4 };
   if (detail === "mini") return { width: Math.max(log, 78), height: cellHeight + 26 };
   if (isNarrow) return { width: Math.max(log, NARROW_CARD.width), height: cellHeight + NARROW_CARD.height };
   if (isTerse)
@@ -229,20 +229,20 @@ function cardSize(
   };
 }
 
-function withCopySpace(card: StageSize, { copy, hidesLog }: DisplayVariant, cellHeight: number): StageSize {
-  if (copy === undefined) return card;
+function withCopySpace(card: StageSize, { copySpace, hidesLog }: DisplayVariant, cellHeight: number): StageSize {
+  if (copySpace === undefined) return card;
   return {
-    width: Math.max(card.width, copy.width),
-    height: card.height + copy.height - (hidesLog ? cellHeight + 2 : 0),
+    width: Math.max(card.width, copySpace.width),
+    height: card.height + copySpace.height - (hidesLog ? cellHeight + 2 : 0),
   };
 }
 
 /** The index indicator: its bar, a line of its text, and the width that its longest line needs. */
 const INDEX_INDICATOR = { barHeight: 14, lineHeight: 16, width: 150 };
 
-function withIndexSpace({ width, height }: StageSize, { shows, isTerse }: DisplayVariant): StageSize {
-  if (shows === "nothing") return { width, height };
-  const lines = shows === "log" ? 0 : isTerse ? 1 : 2;
+function withIndexSpace({ width, height }: StageSize, { visibleParts, isTerse }: DisplayVariant): StageSize {
+  if (visibleParts === "nothing") return { width, height };
+  const lines = visibleParts === "log" ? 0 : isTerse ? 1 : 2;
   return {
     width: isTerse ? width : Math.max(width, INDEX_INDICATOR.width),
     height: height + INDEX_INDICATOR.barHeight + lines * INDEX_INDICATOR.lineHeight,
@@ -257,22 +257,22 @@ function pillSize({ detail, textSize }: DisplayVariant, scale: number): StageSiz
   if (detail !== "plain") return { width: 38, height: 28 };
   const nameWidth = CLIENT_NAME_WIDTHS[textSize === LARGE_TEXT_SIZE ? "normal" : "small"];
   // On a crowded stage, a client is labelled with its id alone.
-  const width = clampBetween(scale >= WORDS.least ? nameWidth : 48, 62 * scale, 100);
+  const width = clampBetween(scale >= BASE_VARIANT.minScale ? nameWidth : 48, 62 * scale, 100);
   return { width: Math.round(width), height: Math.round(clampBetween(26, 30 * scale, 46)) };
 }
 
 /** Radii and line widths of a replica's glyph. */
 export function computeGlyphSizes(scale: number) {
   return {
-    disc: 40 * scale,
+    discRadius: 40 * scale,
     /** Distance from the centre to a corner of a candidate's diamond. */
-    diamond: 45 * scale,
-    ring: 51 * scale,
+    diamondRadius: 45 * scale,
+    ringRadius: 51 * scale,
     ringWidth: 5 * scale,
     leaderRing: 49.5 * scale,
     leaderRingWidth: 9 * scale,
     /** Radius of the complete glyph including its rings. */
-    reach: 54 * scale,
+    outerRadius: 54 * scale,
   };
 }
 

@@ -11,9 +11,9 @@ export interface LaneSource<Sample extends { readonly at: number }> {
 
 /** Rules for combining the samples in one column of pixels. */
 interface ColumnStyle<Sample> {
-  readonly rowOf: (sample: Sample) => readonly number[];
+  readonly replicaValuesOf: (sample: Sample) => readonly number[];
   /** Which value represents a column that has several samples. */
-  readonly keeps: "highest" | "lowest";
+  readonly extreme: "highest" | "lowest";
 }
 
 /** The values of a lane for each column. NaN means a gap. */
@@ -35,12 +35,12 @@ export function pixelColumnAt({ span }: Pick<TimeWindow, "span">, width: number,
 /** The samples that a lane shows in `window`, combined to one value for each column of pixels and each replica. */
 export function downsampleToColumns<Sample extends { readonly at: number }>(
   source: LaneSource<Sample>,
-  { rowOf, keeps }: ColumnStyle<Sample>,
+  { replicaValuesOf, extreme }: ColumnStyle<Sample>,
   window: TimeWindow,
   width: number,
 ): LaneColumns {
   const visibleSamples = source.samples.slice(source.from, source.to);
-  const slots = visibleSamples.reduce((max, sample) => Math.max(max, rowOf(sample).length), 0);
+  const slots = visibleSamples.reduce((max, sample) => Math.max(max, replicaValuesOf(sample).length), 0);
   const createEmptyColumn = () => new Float64Array(visibleSamples.length).fill(Number.NaN);
   const columns = {
     xs: createEmptyColumn(),
@@ -57,12 +57,12 @@ export function downsampleToColumns<Sample extends { readonly at: number }>(
       columns.xs[count] = (sample.at - window.start) * scale;
       count += 1;
     }
-    const row = rowOf(sample);
+    const row = replicaValuesOf(sample);
     for (let replicaIndex = 0; replicaIndex < row.length; replicaIndex += 1) {
       const value = row[replicaIndex] ?? Number.NaN;
       const line = columns.lines[replicaIndex];
-      if (line !== undefined) keepExtreme(line, count - 1, value, keeps);
-      keepExtreme(columns.extreme, count - 1, value, keeps);
+      if (line !== undefined) keepExtreme(line, count - 1, value, extreme);
+      keepExtreme(columns.extreme, count - 1, value, extreme);
     }
   }
   return { count, ...columns };

@@ -3,10 +3,10 @@ import { bisector, maxIndex, minIndex } from "d3";
 import { millis, seconds } from "../../../base/units.ts";
 import type { WriteSample } from "../../../model/protocol/samples.ts";
 
-/** The value of one replica. `slot` is the position of that replica among all replicas, from 0. */
-export interface SlotValue {
+/** The value of one replica. `replicaIndex` is the position of that replica among all replicas, from 0. */
+export interface IndexedReplicaValue {
   readonly value: number;
-  readonly slot: number;
+  readonly replicaIndex: number;
 }
 
 const samplesByTime = bisector((sample: { readonly at: number }) => sample.at);
@@ -30,18 +30,18 @@ export function indicesBetween(
   return { from: Math.max(0, lastIndexAt(list, from)), to: Math.min(list.length, lastIndexAt(list, to) + 2) };
 }
 
-function replicaValueAt(row: readonly number[], replicaIndex: number): SlotValue | undefined {
+function replicaValueAt(row: readonly number[], replicaIndex: number): IndexedReplicaValue | undefined {
   const value = row[replicaIndex];
-  return value === undefined ? undefined : { value, slot: replicaIndex };
+  return value === undefined ? undefined : { value, replicaIndex };
 }
 
 /** The highest value among the replicas at one instant; undefined when no replica is alive. */
-export function highestReplicaValue(row: readonly number[]): SlotValue | undefined {
+export function highestReplicaValue(row: readonly number[]): IndexedReplicaValue | undefined {
   return replicaValueAt(row, maxIndex(row));
 }
 
 /** The lowest value among the replicas at one instant; undefined when no replica is alive. */
-export function lowestReplicaValue(row: readonly number[]): SlotValue | undefined {
+export function lowestReplicaValue(row: readonly number[]): IndexedReplicaValue | undefined {
   return replicaValueAt(row, minIndex(row));
 }
 

@@ -14,7 +14,7 @@ export interface LeaderInterval {
 interface LeadershipChange {
   readonly at: number;
   readonly leadership: Leadership;
-  readonly begins: boolean;
+  readonly isStart: boolean;
 }
 
 /** The parts of the run with their leaders, from its beginning on, without gaps or overlaps. */
@@ -28,7 +28,7 @@ export function buildLeaderIntervals(leaderships: readonly Leadership[]): readon
   };
   for (const change of listChanges(leaderships)) {
     closeInterval(change.at);
-    if (change.begins) activeLeaderships.add(change.leadership);
+    if (change.isStart) activeLeaderships.add(change.leadership);
     else activeLeaderships.delete(change.leadership);
   }
   closeInterval(Number.POSITIVE_INFINITY);
@@ -40,10 +40,10 @@ function listChanges(leaderships: readonly Leadership[]): readonly LeadershipCha
   const changes: LeadershipChange[] = [];
   for (const leadership of leaderships) {
     if (leadership.to !== undefined && leadership.to <= leadership.from) continue;
-    changes.push({ at: leadership.from, leadership, begins: true });
-    if (leadership.to !== undefined) changes.push({ at: leadership.to, leadership, begins: false });
+    changes.push({ at: leadership.from, leadership, isStart: true });
+    if (leadership.to !== undefined) changes.push({ at: leadership.to, leadership, isStart: false });
   }
-  return changes.sort((a, b) => a.at - b.at || Number(a.begins) - Number(b.begins));
+  return changes.sort((a, b) => a.at - b.at || Number(a.isStart) - Number(b.isStart));
 }
 
 /** `at` is in virtual microseconds. */

@@ -28,7 +28,7 @@ export interface BackupNarration {
 }
 
 /** The newest backup that has products of the category. */
-export function findGoodBackup({ backups }: BackupOverview): RestorePoint | undefined {
+export function findLastIntactBackup({ backups }: BackupOverview): RestorePoint | undefined {
   return backups.findLast(({ items }) => items > 0);
 }
 

@@ -9,8 +9,8 @@ import { pickFittingHeadline } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 
 /** Returns undefined unless the last command was a restore. */
-export function narrateRestore({ past, facts }: StoryContext): Story | undefined {
-  const last = past.done.at(-1)?.command;
+export function narrateRestore({ history, facts }: StoryContext): Story | undefined {
+  const last = history.executedCommands.at(-1)?.command;
   if (last?.kind !== "restoreBackup") return undefined;
   const next = {
     question: "Do the guarantees still hold?",
@@ -30,8 +30,8 @@ export function narrateRestore({ past, facts }: StoryContext): Story | undefined
 }
 
 /** Returns undefined unless the last command was a bulk delete. Its deletes may still be on their way. */
-export function narrateBulkDelete({ past }: StoryContext): Story | undefined {
-  const last = past.done.at(-1)?.command;
+export function narrateBulkDelete({ history }: StoryContext): Story | undefined {
+  const last = history.executedCommands.at(-1)?.command;
   if (last?.kind !== "deleteCategory") return undefined;
   const clientName = nameOf(last.client);
   return {

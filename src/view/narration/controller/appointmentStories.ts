@@ -15,9 +15,9 @@ import {
   canBeAppointed,
   describeCountdown,
   describeInSyncSet,
+  doPingsReachController,
   findAppointment,
   findCountdown,
-  isHeard,
   isInContact,
   isInSync,
   isRestarted,
@@ -29,12 +29,12 @@ import {
 
 type StoryOutline = Omit<Story, "sentence">;
 
-function describeVacancy({ past, controller }: ControllerContext, appointee: ReplicaSummary): string {
+function describeVacancy({ history, controller }: ControllerContext, appointee: ReplicaSummary): string {
   const name = nameOf(appointee.replicaId);
   if (!isResponsive(appointee)) return `the leader ${name} is ${appointee.alive ? "paused" : "down"}`;
   if (appointee.isEmpty) return `the leader ${name} lost its data`;
   if (appointee.term < controller.assignment.term) return `${name} has not taken over yet`;
-  const last = past.events.findLast(
+  const last = history.events.findLast(
     (event) =>
       event.source === "replica" &&
       event.replicaId === appointee.replicaId &&
@@ -65,15 +65,21 @@ function explainNoSuccessor(context: ControllerContext, survivors: readonly Repl
     (replica) => isInSync(context, replica) && controller.eligible.includes(replica.replicaId),
   );
   if (holder === undefined) return { ...baseStory, step: promote };
-  return { ...baseStory, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), more: promote };
+  return {
+    ...baseStory,
+    step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder),
+    secondaryButton: promote,
+  };
 }
 
 function findPendingPromotion(context: ControllerContext): ReplicaSummary | undefined {
-  const last = context.past.done.at(-1);
+  const last = context.history.executedCommands.at(-1);
   if (last?.command.kind !== "promote" || (findAppointment(context)?.event.sequence ?? 0) > last.event.sequence)
     return undefined;
   const { replicaId } = last.command;
-  return context.health.alive.find((replica) => replica.replicaId === replicaId && isInContact(context, replica));
+  return context.health.liveReplicas.find(
+    (replica) => replica.replicaId === replicaId && isInContact(context, replica),
+  );
 }
 
 function describeAppointmentOutlook(context: ControllerContext, appointee: ReplicaSummary): StoryOutline {
@@ -119,7 +125,7 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
     (replica) =>
       blockers.includes(replica.replicaId) &&
       !replica.isEmpty &&
-      isHeard(context, replica) &&
+      doPingsReachController(context, replica) &&
       !isInContact(context, replica),
   );
   const isAboutToAppoint = successors.length > 0 && !isUnclean && appointee.term >= controller.assignment.term;
@@ -135,10 +141,10 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
       reason: "The controller checks which replicas respond, and then appoints a leader.",
       ...suggestWatching(context, "Which replica will it appoint?"),
     };
-  const survivors = health.alive.filter((replica) => isInContact(context, replica));
+  const survivors = health.liveReplicas.filter((replica) => isInContact(context, replica));
   if (survivors.length > 0) return explainNoSuccessor(context, survivors);
   return needsRepair(
-    health.alive.some(isResponsive)
+    health.liveReplicas.some(isResponsive)
       ? "The controller is cut off from every running replica, so none can take over."
       : "No replica is running, so none can take over.",
   );
@@ -147,8 +153,8 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
 /** `appointee` is the leader in the controller's assignment. It is down, paused or not acting as that leader. */
 export function narrateVacancy(context: ControllerContext, appointee: ReplicaSummary): Story {
   return {
-    explains: "writeOutage",
-    about: appointee.replicaId,
+    explainedFailures: "writeOutage",
+    subjectId: appointee.replicaId,
     sentence: `Writes have stopped: ${describeVacancy(context, appointee)}.`,
     ...describeAppointmentOutlook(context, appointee),
   };

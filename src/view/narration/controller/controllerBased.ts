@@ -22,9 +22,9 @@ import { narrateControllerTour } from "./controllerTourStories.ts";
 import { narrateFencedLeader, narrateLostContact, narrateUnfencedLeader } from "./fencingStories.ts";
 import {
   narrateAbsentFollowers,
+  narrateFollowersWithoutController,
   narrateRejoining,
   narrateTooFewFollowers,
-  narrateUnheardFollowers,
   narrateWaitingWrites,
 } from "./inSyncStories.ts";
 import { narrateLossWithController } from "./uncleanElectionStories.ts";
@@ -43,7 +43,7 @@ function narrateWorkingLeader(
     narrateOperation(context, leader) ??
     (deposedLeader && narrateFencedLeader(context, leader, deposedLeader)) ??
     narrateAbsentFollowers(context, leader) ??
-    narrateUnheardFollowers(context, leader) ??
+    narrateFollowersWithoutController(context, leader) ??
     narrateRestore(context) ??
     narrateBulkDelete(context) ??
     narrateRejoining(context) ??
@@ -75,7 +75,7 @@ function narrateCluster(context: ControllerContext): Story {
   const leader = facts.replicas.find(({ replicaId }) => replicaId === assignment.leader);
   if (leader === undefined)
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: "Writes have stopped: there is no leader.",
       reason: "The last leader has left the cluster.",
       ...suggestWatching(context, "Can another replica take over?"),
@@ -92,11 +92,11 @@ function narrateCluster(context: ControllerContext): Story {
 }
 
 /** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
-function findLastReaction({ past, options }: ControllerContext, commandAt: Micros): Micros | undefined {
+function findLastReaction({ history, options }: ControllerContext, commandAt: Micros): Micros | undefined {
   // Later changes mean that the cluster is not settling, which is no excuse for failing requests.
   const followerWait = Math.max(silenceLimitOf(options), options.maxLag);
   const limit = commandAt + findControllerFailoverTime(options) + options.demoteAfter + followerWait;
-  const reaction = past.events.findLast(
+  const reaction = history.events.findLast(
     ({ at, fact }) =>
       at <= limit && (fact.kind === "waitsFor" || fact.kind === "steppedDown" || fact.kind === "takeoverEnded"),
   );
@@ -111,5 +111,7 @@ export function narrateControllerCluster(context: ControllerContext): Story {
     ...experience,
     reactedAt: findLastReaction(context, experience.changedAt),
   });
-  return shownStory !== story && story.step?.action.kind === "skip" ? { more: story.step, ...shownStory } : shownStory;
+  return shownStory !== story && story.step?.action.kind === "skip"
+    ? { secondaryButton: story.step, ...shownStory }
+    : shownStory;
 }

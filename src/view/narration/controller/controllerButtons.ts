@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../base/formatTime.ts";
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
-import { between, type Micros, seconds, toSeconds } from "../../../base/units.ts";
+import { type Micros, seconds, timeBetween, toSeconds } from "../../../base/units.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller/controller.ts";
 import { conditionOf, listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
 import type { Wait } from "../../store/controller/countdowns.ts";
@@ -13,7 +13,7 @@ const MAX_LABEL_SECONDS = 120;
 
 /** Advances the run to just after the countdown ends. Fractions of a second would make the label flicker. */
 export function createSkipButton(countdown: Wait, now: Micros): StoryButton {
-  const secondsLeft = countdown.endsAt > now ? Math.round(toSeconds(between(now, countdown.endsAt))) : 0;
+  const secondsLeft = countdown.endsAt > now ? Math.round(toSeconds(timeBetween(now, countdown.endsAt))) : 0;
   const span = formatDuration(
     seconds(secondsLeft > MAX_LABEL_SECONDS ? secondsLeft - (secondsLeft % 60) : secondsLeft),
   );
@@ -22,7 +22,7 @@ export function createSkipButton(countdown: Wait, now: Micros): StoryButton {
 
 interface ControllerRepair {
   readonly step: StoryButton;
-  readonly started: Address;
+  readonly restartedAddress: Address;
 }
 
 /** The repairs of the whole controller, and of the members that no data machine brings back. */
@@ -31,7 +31,7 @@ export function listControllerRepairs(
 ): readonly ControllerRepair[] {
   const { status, group } = controller;
   const recover = (restartedAddress: Address, isDown: boolean, name: string, target = {}): ControllerRepair => ({
-    started: restartedAddress,
+    restartedAddress,
     step: isDown
       ? createCommandButton(`Restart ${name}`, { kind: "restartController", ...target })
       : createCommandButton(`Resume ${name}`, { kind: "resumeController", ...target }),
@@ -45,7 +45,7 @@ export function listControllerRepairs(
   const needsRebuild =
     conditionOf(controller) === "noMajority" && group?.members.some((member) => member.status === "wiped");
   const rebuild = {
-    started: CONTROLLER,
+    restartedAddress: CONTROLLER,
     step: createCommandButton("Rebuild the controller", { kind: "restartController" }),
   };
   return needsRebuild ? [...repairs, rebuild] : repairs;

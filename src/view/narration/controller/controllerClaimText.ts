@@ -5,14 +5,19 @@ import type { ControllerStatement } from "../../../model/protocol/controller/con
 import { shownName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 
-function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
-  if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;
-  const waitText = `${shownName(who)} waited ${formatDuration(lasted)} for ${shownName(follower)}`;
+function describeWait({
+  actor,
+  follower,
+  duration,
+  outcome,
+}: Extract<ControllerStatement, { kind: "waited" }>): string {
+  if (outcome === "waiting") return `${shownName(actor)} was still waiting for ${shownName(follower)}'s confirmation`;
+  const waitText = `${shownName(actor)} waited ${formatDuration(duration)} for ${shownName(follower)}`;
   return outcome === "gaveUp" ? `${waitText} before giving up on it` : `${waitText}'s confirmation`;
 }
 
 export function describeControllerStatement(statement: ControllerStatement): string {
-  const subjectName = "who" in statement ? shownName(statement.who) : "";
+  const subjectName = "actor" in statement ? shownName(statement.actor) : "";
   switch (statement.kind) {
     case "pings":
       return `${subjectName} pings the controller regularly`;
@@ -61,9 +66,9 @@ export function describeControllerStatement(statement: ControllerStatement): str
 export function referBackToStatement(statement: ControllerStatement): string {
   switch (statement.kind) {
     case "askedToRemove":
-      return `${shownName(statement.who)} gave up on ${shownName(statement.follower)}`;
+      return `${shownName(statement.actor)} gave up on ${shownName(statement.follower)}`;
     case "lagged":
-      return `${shownName(statement.who)} lagged`;
+      return `${shownName(statement.actor)} lagged`;
     case "leaseNotRenewed":
       return "the renewal failed";
     case "vacant":
@@ -75,7 +80,7 @@ export function referBackToStatement(statement: ControllerStatement): string {
     case "notAwaited":
       return "the set had shrunk";
     case "waited":
-      return `${shownName(statement.who)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${shownName(statement.follower)}`;
+      return `${shownName(statement.actor)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${shownName(statement.follower)}`;
     case "requestUnanswered":
       return "the request was unanswered";
     default:

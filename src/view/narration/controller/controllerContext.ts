@@ -26,8 +26,10 @@ export interface ControllerContext extends StoryContext {
 }
 
 /** True if the replica's pings arrive, whether or not the replies do. */
-export function isHeard({ controller, facts }: ControllerContext, replica: ReplicaSummary): boolean {
-  const isDisconnected = facts.cuts.some(({ from, to }) => from === replica.replicaId && to === CONTROLLER);
+export function doPingsReachController({ controller, facts }: ControllerContext, replica: ReplicaSummary): boolean {
+  const isDisconnected = facts.disconnectedLinks.some(
+    ({ from, to }) => from === replica.replicaId && to === CONTROLLER,
+  );
   return conditionOf(controller) === "up" && isResponsive(replica) && !isDisconnected;
 }
 
@@ -54,8 +56,8 @@ export function findCountdown(
 }
 
 /** The appointment of the current leader; undefined for the first leader, or if the event is no longer known. */
-export function findAppointment({ past, controller }: ControllerContext) {
-  const event = past.events.findLast(({ fact }) => fact.kind === "leaderAppointed");
+export function findAppointment({ history, controller }: ControllerContext) {
+  const event = history.events.findLast(({ fact }) => fact.kind === "leaderAppointed");
   return event?.fact.kind === "leaderAppointed" && event.fact.term === controller.assignment.term
     ? { ...event.fact, event }
     : undefined;
@@ -79,10 +81,10 @@ export function describeInSyncSet({
 }
 
 /** True if an election among the controller's members has restarted this timeout. */
-export function isRestarted({ past, options }: ControllerContext, { since }: Countdown): boolean {
+export function isRestarted({ history, options }: ControllerContext, { since }: Countdown): boolean {
   return (
     !options.keepsTimers &&
-    past.events.some(({ at, fact }) => at > since && fact.kind === "controllerResumed" && fact.isElected)
+    history.events.some(({ at, fact }) => at > since && fact.kind === "controllerResumed" && fact.isElected)
   );
 }
 
@@ -112,12 +114,10 @@ export function suggestSkipping({ facts }: ControllerContext, countdown: Wait, q
 
 /** Asks about a step that may have to wait for the next ping, and that may never end while something is slow. */
 export function suggestWatching(context: ControllerContext, question: string): StorySuggestion {
-  const step = context.facts.playing ? offerSpeedUp(context, toSeconds(context.options.pingInterval)) : undefined;
+  const step = context.facts.isPlaying ? offerSpeedUp(context, toSeconds(context.options.pingInterval)) : undefined;
   const next = step ? { question, step } : suggestWaiting(context, question, "Watch the controller.");
   const alternativeButton = offerNormalSpeed(context);
-  return alternativeButton
-    ? { ...next, note: "A slow replica or link may delay this.", otherStep: alternativeButton }
-    : next;
+  return alternativeButton ? { ...next, note: "A slow replica or link may delay this.", alternativeButton } : next;
 }
 
 export function suggestRepair({ health }: ControllerContext): StorySuggestion {

@@ -17,7 +17,7 @@ const CHANGE_TEXT = "A membership change is in progress.";
 
 export function narrateTransfer(context: ControllerContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: `Writes wait while ${nameOf(replicaId)} transfers leadership to ${nameOf(to)}.`,
     reason: `${nameOf(to)} must have every write before the controller appoints it.`,
     ...suggestWatching(context, "How long does that take?"),
@@ -47,7 +47,7 @@ function narrateChange(
   }
   const newcomerId = newcomer.replicaId;
   const name = nameOf(newcomerId);
-  if (!isResponsive(newcomer) || !isConnected(facts.cuts, newcomerId, leader.replicaId))
+  if (!isResponsive(newcomer) || !isConnected(facts.disconnectedLinks, newcomerId, leader.replicaId))
     return {
       sentence: `The new replica ${name} is not responding.`,
       reason: "It cannot catch up until it responds.",
@@ -61,7 +61,7 @@ function narrateChange(
     };
   return learners.includes(newcomerId)
     ? {
-        about: newcomerId,
+        subjectId: newcomerId,
         sentence: `${name} is catching up as a learner.`,
         reason: "A learner becomes a full member once it has caught up.",
         ...next,
@@ -86,23 +86,23 @@ function narrateCompletedChange(
 
 /** The story of the operation that is in progress or has just ended, while `leader` can acknowledge writes. */
 export function narrateOperation(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
-  const { group } = context.facts;
-  if (group === undefined) return undefined;
-  const [request] = group.orders;
+  const { membership } = context.facts;
+  if (membership === undefined) return undefined;
+  const [request] = membership.requests;
   if (request === undefined)
     return narrateMembershipOutcome(context, (_, completedRequest) =>
       narrateCompletedChange(context, leader, completedRequest),
     );
   return request.kind === "restarts"
-    ? narrateRollingRestart(context, group, request)
-    : { ...narrateChange(context, leader, request), ...offerCancel(group) };
+    ? narrateRollingRestart(context, membership, request)
+    : { ...narrateChange(context, leader, request), ...offerCancel(membership) };
 }
 
 /** Mentions the operation in progress in the story of an outage, which that operation may have caused. */
 export function withOperation(context: ControllerContext, story: Story): Story {
-  const { group, replicas } = context.facts;
-  const request = group?.orders[0];
-  if (group === undefined || request === undefined || story.explains !== "writeOutage") return story;
+  const { membership, replicas } = context.facts;
+  const request = membership?.requests[0];
+  if (membership === undefined || request === undefined || story.explainedFailures !== "writeOutage") return story;
   const note = request.kind === "restarts" ? "A rolling restart is in progress." : CHANGE_TEXT;
   const mayHelp = replicas.some((replica) =>
     request.kind === "restarts"
@@ -110,13 +110,13 @@ export function withOperation(context: ControllerContext, story: Story): Story {
       : request.joining.includes(replica.replicaId) && isInContact(context, replica),
   );
   const { step, ...storyWithoutStep } = story;
-  if (mayHelp && step?.action.kind === "give" && story.otherStep === undefined)
+  if (mayHelp && step?.action.kind === "give" && story.alternativeButton === undefined)
     return {
-      ...offerCancel(group),
+      ...offerCancel(membership),
       ...storyWithoutStep,
       ...suggestWaiting(context, "Do writes resume without your help?", note),
       note,
-      otherStep: step,
+      alternativeButton: step,
     };
-  return { ...offerCancel(group), ...story, ...(story.otherStep === undefined && { note }) };
+  return { ...offerCancel(membership), ...story, ...(story.alternativeButton === undefined && { note }) };
 }

@@ -26,20 +26,20 @@ import {
 } from "./controllerContext.ts";
 
 function suggestExperiment(context: ControllerContext, leader: ReplicaSummary): StorySuggestion {
-  const { past, health } = context;
-  const hasTried = (commandKind: Command["kind"]) => hasExecuted(past, ({ kind }) => kind === commandKind);
+  const { history, health } = context;
+  const hasTried = (commandKind: Command["kind"]) => hasExecuted(history, ({ kind }) => kind === commandKind);
   if (!hasTried("crash"))
     return {
       question: "What is lost if the leader dies?",
       step: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
     };
-  const replicaId = health.alive.find((replica) => replica !== leader && isInSync(context, replica))?.replicaId;
+  const replicaId = health.liveReplicas.find((replica) => replica !== leader && isInSync(context, replica))?.replicaId;
   if (replicaId !== undefined && !hasTried("pause"))
     return {
       question: `What if ${nameOf(replicaId)} stops responding?`,
       step: createCommandButton(`Pause ${nameOf(replicaId)}`, { kind: "pause", replicaId }),
     };
-  if (!hasExecuted(past, isPartitionCommand))
+  if (!hasExecuted(history, isPartitionCommand))
     return suggestIsolatingLeader(context, leader, `What if ${nameOf(leader.replicaId)} is isolated?`);
   return hasTried("crashController")
     ? { question: "What else is there to try?", step: createLessonsButton() }
@@ -50,7 +50,7 @@ function suggestExperiment(context: ControllerContext, leader: ReplicaSummary): 
 }
 
 function describeRecentChange(context: ControllerContext, leader: ReplicaSummary): string | undefined {
-  const last = context.past.done.at(-1);
+  const last = context.history.executedCommands.at(-1);
   const { members = [] } = context.controller.group ?? {};
   const running = members.filter(({ status }) => status === "up").length;
   if (running < members.length) return `The controller works with ${running} of its ${members.length} members.`;

@@ -11,7 +11,7 @@ import type { Story } from "../storyTypes.ts";
 const MAX_NAMED_FOLLOWERS = 2;
 
 /** A clause such as "r1 has stopped waiting for r2"; undefined if the leader has dropped nobody. */
-export function describeDropped({ replicaId, dropped }: ReplicaSummary): string | undefined {
+export function describeDroppedFollowers({ replicaId, dropped }: ReplicaSummary): string | undefined {
   if (dropped === undefined) return undefined;
   const followers = dropped.length > MAX_NAMED_FOLLOWERS ? formatReplicaCount(dropped.length) : formatNames(dropped);
   return `${nameOf(replicaId)} has stopped waiting for ${followers}`;

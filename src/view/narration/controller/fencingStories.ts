@@ -37,7 +37,7 @@ import {
   suggestSkipping,
   suggestWatching,
 } from "./controllerContext.ts";
-import { describeDropped } from "./droppedFollowerText.ts";
+import { describeDroppedFollowers } from "./droppedFollowerText.ts";
 import { describeWaitingWrites } from "./inSyncStories.ts";
 
 function describeLostContact({ controller }: ControllerContext, { replicaId }: ReplicaSummary): string {
@@ -75,15 +75,16 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
       question: "How can writes resume?",
       step: createHealButton(),
     };
-  const { replicaId } = health.alive.find((replica) => replica !== leader && isInSync(context, replica)) ?? leader;
-  const dropped = describeDropped(leader);
+  const { replicaId } =
+    health.liveReplicas.find((replica) => replica !== leader && isInSync(context, replica)) ?? leader;
+  const dropped = describeDroppedFollowers(leader);
   if (dropped !== undefined) return { reason: `${dropped}.`, question: "What happens after recovery?", step: repair };
   return {
     reason:
       options.failsafe && options.lease !== undefined
         ? `In failsafe mode, ${nameOf(leader.replicaId)} leads while every other replica answers it.`
         : "Writes do not pass through the controller.",
-    more: repair,
+    secondaryButton: repair,
     question: `What if ${nameOf(replicaId)} dies now?`,
     step: createKillButton(replicaId),
   };
@@ -108,8 +109,8 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
   const dropAnnouncement = describeUpcomingDrop(context, leader);
   if (!canAcknowledgeWrites(health, leader))
     return {
-      about: subjectId,
-      explains: "writeOutage",
+      subjectId,
+      explainedFailures: "writeOutage",
       sentence: describeWaitingWrites(context, leader),
       ...(next ??
         (dropAnnouncement
@@ -117,13 +118,13 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
           : suggestRepair(context))),
       reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : (dropAnnouncement ?? `${nameOf(subjectId)} cannot change the in-sync set without the controller.`)}`,
     };
-  const dropped = describeDropped(leader);
+  const dropped = describeDroppedFollowers(leader);
   const continuation = next ?? explainUnsupervisedWrites(context, leader);
   const writers = listClientsReaching(health, leader);
   if (writers.length > 0 && isWritingAtRisk(health, leader))
     return {
-      about: subjectId,
-      explains: "someFailures",
+      subjectId,
+      explainedFailures: "someFailures",
       warnsOfLoss: true,
       sentence: describeWritesAtRisk(writers, health.facts.clients.length),
       ...continuation,
@@ -131,8 +132,8 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
     };
   const effect = describeWrites(context, leader);
   return {
-    about: subjectId,
-    explains: writers.length > 0 ? "someFailures" : "writeOutage",
+    subjectId,
+    explainedFailures: writers.length > 0 ? "someFailures" : "writeOutage",
     sentence: pickFittingHeadline(`${fault} ${effect}`, effect),
     ...continuation,
     reason: shortfall === undefined ? continuation.reason : `${shortfall} ${continuation.reason}`,
@@ -149,7 +150,7 @@ function suggestDemotion(context: ControllerContext, deposedLeader: ReplicaSumma
     findReachableReplicas(health, deposedLeader).some(
       (replica) => isResponsive(replica) && replica.term > deposedLeader.term,
     );
-  if (!willLearnOfDemotion && facts.cuts.length > 0) return { question, step: createHealButton() };
+  if (!willLearnOfDemotion && facts.disconnectedLinks.length > 0) return { question, step: createHealButton() };
   if (!willLearnOfDemotion && controller.group?.election)
     return suggestSkipping(context, controller.group.election, question);
   if (!willLearnOfDemotion && conditionOf(controller) !== "up")
@@ -161,14 +162,14 @@ function suggestDemotion(context: ControllerContext, deposedLeader: ReplicaSumma
 export function narrateUnfencedLeader(context: ControllerContext, deposedLeader: ReplicaSummary): Story {
   const subjectId = deposedLeader.replicaId;
   const demotion = findCountdown(context, [subjectId], "demotion");
-  const dropped = describeDropped(deposedLeader);
+  const dropped = describeDroppedFollowers(deposedLeader);
   const successor = nameOf(context.controller.assignment.leader);
   const unawareText = dropped
     ? `${dropped}. That puts its writes at risk, because ${successor} now leads.`
     : `${nameOf(subjectId)} doesn't know that the controller has appointed ${successor}.`;
   return {
-    about: subjectId,
-    explains: "someFailures",
+    subjectId,
+    explainedFailures: "someFailures",
     sentence: `${nameOf(subjectId)} was replaced, but can still acknowledge writes.`,
     reason: demotion ? describeCountdown(context, demotion) : unawareText,
     ...(dropped && { warnsOfLoss: true }),
@@ -184,8 +185,8 @@ export function narrateFencedLeader(
 ): Story {
   const deposedName = nameOf(deposedLeader.replicaId);
   const baseStory = {
-    about: deposedLeader.replicaId,
-    explains: "someFailures",
+    subjectId: deposedLeader.replicaId,
+    explainedFailures: "someFailures",
     sentence: `${nameOf(leader.replicaId)} is now the leader. ${describeWrites(context, leader)}`,
   } as const;
   if (!isResponsive(deposedLeader))

@@ -41,7 +41,7 @@ import {
   suggestSkipping,
   suggestWatching,
 } from "./controllerContext.ts";
-import { describeDropped } from "./droppedFollowerText.ts";
+import { describeDroppedFollowers } from "./droppedFollowerText.ts";
 
 /** The awaited replicas that cannot store a write. */
 function findMissingAcknowledgers({ health }: ControllerContext, leader: ReplicaSummary): readonly ReplicaId[] {
@@ -59,7 +59,7 @@ function describeAbsence(
     .filter(({ replicaId }) => absentIds.includes(replicaId))
     .map((replica) => {
       if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
-      if (!isConnected(facts.cuts, leader.replicaId, replica.replicaId))
+      if (!isConnected(facts.disconnectedLinks, leader.replicaId, replica.replicaId))
         return `cut off from ${nameOf(leader.replicaId)}`;
       return replica.conditions.refusesWrites ? "rejecting writes" : "unavailable";
     });
@@ -87,8 +87,8 @@ export function narrateTooFewFollowers(context: ControllerContext, leader: Repli
     reachableReplicas.length > minimum ||
     facts.replicas.some((replica) => replica.membership === "learner" && isResponsive(replica));
   return {
-    about: leader.replicaId,
-    explains: "writeOutage",
+    subjectId: leader.replicaId,
+    explainedFailures: "writeOutage",
     sentence: `${nameOf(leader.replicaId)} refuses writes: it hears too few followers.`,
     reason: absentIds.length === 0 ? rule : `${rule} ${describeAbsence(context, leader, absentIds)}.`,
     ...(expectsMoreReplicas
@@ -115,13 +115,13 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
         ? describeAbsence(context, leader, absentIds)
         : "Joining it takes contact with the controller";
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: "Writes have stopped: too few replicas are available.",
       reason: `${minimum} ${cause}.`,
       ...suggestRepair(context),
     };
   }
-  const baseStory = { explains: "writeOutage", sentence: describeWaitingWrites(context, leader) } as const;
+  const baseStory = { explainedFailures: "writeOutage", sentence: describeWaitingWrites(context, leader) } as const;
   if (missingIds.length === 0)
     return { ...baseStory, reason: minimum, ...suggestWatching(context, "When do writes resume?") };
   const absence = describeAbsence(context, leader, missingIds);
@@ -129,7 +129,7 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   const fault = `${absence}${areMissingInSync ? ", but still in the in-sync set" : ""}.`;
   const question = `Can ${leaderName} continue ${storingIds.length === 1 ? "alone" : `without ${missingIds.length === 1 ? nameOrCount(missingIds) : "them"}`}?`;
   // The leader drops a replica that is being removed without waiting for a timeout.
-  const request = context.facts.group?.orders[0];
+  const request = context.facts.membership?.requests[0];
   const stayingIds = missingIds.filter((id) => request?.kind !== "members" || !request.leaving.includes(id));
   const countdown = findCountdown(context, stayingIds, "silence", "lag");
   if (countdown === undefined)
@@ -151,20 +151,24 @@ function narrateFailover(
   leader: ReplicaSummary,
   absentIds: readonly ReplicaId[],
 ): Story | undefined {
-  const { past, losses } = context;
+  const { history, losses } = context;
   const appointment = findAppointment(context);
   if (appointment?.cause !== "down" || !absentIds.includes(appointment.previous) || losses.total > 0) return undefined;
-  if (past.done.some(({ command, event }) => disablesReplica(command) && event.sequence > appointment.event.sequence))
+  if (
+    history.executedCommands.some(
+      ({ command, event }) => disablesReplica(command) && event.sequence > appointment.event.sequence,
+    )
+  )
     return undefined;
   const leaderName = nameOf(leader.replicaId);
-  const start = findElectionWin(past, leader.replicaId);
+  const start = findElectionWin(history, leader.replicaId);
   return {
     sentence: `${leaderName} is the new leader. Nothing was lost.`,
     reason: appointment.isUnclean
       ? `That was luck: ${leaderName} was outside the in-sync set, so writes did not wait for it.`
       : `The controller chose ${leaderName} from the in-sync set${mayDropFollowers(context.config) ? "" : ", whose members have every acknowledged write"}.`,
-    readsLogs: true,
-    ...(start && { more: createExplainButton(`Why ${leaderName}?`, start) }),
+    showsLogTerms: true,
+    ...(start && { secondaryButton: createExplainButton(`Why ${leaderName}?`, start) }),
   };
 }
 
@@ -174,16 +178,18 @@ export function narrateAbsentFollowers(context: ControllerContext, leader: Repli
   const unavailable = groupUnavailable(health, leader);
   const absentIds = listReplicaIds([
     ...unavailable.dead,
-    ...unavailable.cutOff,
+    ...unavailable.isolated,
     ...unavailable.paused,
     ...unavailable.refusing,
   ]).toSorted((a, b) => a - b);
   if (absentIds.length === 0) return undefined;
-  const stale = unavailable.cutOff[0] && narrateStaleAnswer(context, unavailable.cutOff[0]);
+  const stale = unavailable.isolated[0] && narrateStaleAnswer(context, unavailable.isolated[0]);
   if (stale !== undefined) return stale;
-  const blockedClients = facts.clients.filter(({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId));
+  const blockedClients = facts.clients.filter(
+    ({ clientId }) => !isConnected(facts.disconnectedLinks, clientId, leader.replicaId),
+  );
   const effect = describeWrites(context, leader);
-  const dropped = describeDropped(leader);
+  const dropped = describeDroppedFollowers(leader);
   const inSyncText = dropped
     ? `${dropped}.`
     : controller.assignment.inSync.length === 1
@@ -194,21 +200,24 @@ export function narrateAbsentFollowers(context: ControllerContext, leader: Repli
     reason: `${describeInSyncSet(context)} ${blockedClients.length === 0 ? inSyncText : `${formatClientsByReplica(blockedClients, facts.clients)} cannot reach the leader ${nameOf(leader.replicaId)}.`}`,
   };
   return {
-    explains: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
+    explainedFailures: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
     ...baseStory,
     ...suggestForUnavailable(context, unavailable),
   };
 }
 
 /** The story for followers that reach the leader but not the controller. Undefined if there is none. */
-export function narrateUnheardFollowers(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
+export function narrateFollowersWithoutController(
+  context: ControllerContext,
+  leader: ReplicaSummary,
+): Story | undefined {
   const { health, controller } = context;
-  const silentIds = listReplicaIds(health.alive.filter((replica) => !isInContact(context, replica)));
+  const silentIds = listReplicaIds(health.liveReplicas.filter((replica) => !isInContact(context, replica)));
   if (silentIds.length === 0) return undefined;
   const names = silentIds.length > 2 ? capitalize(formatReplicaCount(silentIds.length)) : nameOrCount(silentIds);
   const fault = `${names} ${isOrAre(silentIds)} cut off from the controller.`;
   const baseStory = {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: pickFittingHeadline(`${fault} ${describeWrites(context, leader)}`, fault),
   } as const;
   const countdown = findCountdown(context, silentIds, "silence");
@@ -234,11 +243,11 @@ export function narrateUnheardFollowers(context: ControllerContext, leader: Repl
 /** The story while every replica is available, but the set is smaller than the mode asks for. */
 export function narrateRejoining(context: ControllerContext): Story | undefined {
   const { health, controller, config } = context;
-  const outOfSyncReplicas = health.alive.filter((replica) => !isInSync(context, replica));
+  const outOfSyncReplicas = health.liveReplicas.filter((replica) => !isInSync(context, replica));
   if (outOfSyncReplicas.length === 0 || controller.assignment.inSync.length >= replicasToAcknowledge(config))
     return undefined;
   return {
-    explains: "strayRequests",
+    explainedFailures: "strayRequests",
     sentence: pickFittingHeadline(
       `${formatReplicaNames(outOfSyncReplicas)} ${isOrAre(outOfSyncReplicas)} outside the in-sync set.`,
       "Most followers are outside the in-sync set.",

@@ -16,7 +16,7 @@ function suggestRemedy(context: ControllerContext): StorySuggestion {
       question: "What if writes waited for every replica?",
       step: createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" }),
     };
-  const lossEvent = findRecentLoss(context.past);
+  const lossEvent = findRecentLoss(context.history);
   const next = lossEvent
     ? suggestExplainingLoss(lossEvent)
     : { question: "Which guarantees still hold?", step: createGuaranteesButton() };
@@ -29,10 +29,10 @@ function suggestRemedy(context: ControllerContext): StorySuggestion {
 
 /** Undefined unless an earlier leader's last change was to stop waiting for `leader`. */
 function explainDroppedSuccessor(
-  { past, config }: ControllerContext,
+  { history, config }: ControllerContext,
   { replicaId }: ReplicaSummary,
 ): Partial<Story> | undefined {
-  const change = past.events.findLast(
+  const change = history.events.findLast(
     (event) => event.source === "replica" && event.replicaId !== replicaId && event.fact.kind === "waitsFor",
   );
   if (change?.source !== "replica" || change.fact.kind !== "waitsFor" || !change.fact.dropped?.includes(replicaId))

@@ -39,7 +39,7 @@ interface ClauseContext {
   /** The reason that this clause explains; undefined for the explained event itself. */
   readonly parent?: Reason | undefined;
   /** True when a later clause will explain this one. */
-  readonly goesOn: boolean;
+  readonly isExplainedLater: boolean;
 }
 
 function isEventOfKind({ claim }: Reason, kind: ClusterEvent["fact"]["kind"]): boolean {
@@ -92,23 +92,23 @@ function eventClause(event: ClusterEvent, { names: items, parent }: ClauseContex
   }
 }
 
-function unappliedClause({ who, version, id, how }: Extract<Claim, { kind: "unapplied" }>, items: Names): string {
+function unappliedClause({ actor, version, id, state }: Extract<Claim, { kind: "unapplied" }>, items: Names): string {
   const write = id === "" ? describeWriteVersion(version) : `the write of ${items(id)}`;
-  switch (how) {
+  switch (state) {
     case "down":
-      return `${shownName(who)} does not have ${write}`;
+      return `${shownName(actor)} does not have ${write}`;
     case "absent":
-      return `${shownName(who)} does not have ${write} in its log`;
+      return `${shownName(actor)} does not have ${write} in its log`;
     case "unsearchable":
-      return `${shownName(who)} has applied ${write}, but its searches see that write only after the next refresh`;
+      return `${shownName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
-      return `${shownName(who)} has ${write} in its log but does not know that it is committed`;
+      return `${shownName(actor)} has ${write} in its log but does not know that it is committed`;
   }
 }
 
-function committedClause({ who, index, copies }: Extract<Claim, { kind: "committed" }>): string {
-  if (copies.length === 0) return `${shownName(who)} learned that everything up to entry ${index} is committed`;
-  return copies.length === 1 ? `${shownName(who)} needed no other replica` : `${formatNames(copies)} had it`;
+function committedClause({ actor, index, storedOn }: Extract<Claim, { kind: "committed" }>): string {
+  if (storedOn.length === 0) return `${shownName(actor)} learned that everything up to entry ${index} is committed`;
+  return storedOn.length === 1 ? `${shownName(actor)} needed no other replica` : `${formatNames(storedOn)} had it`;
 }
 
 /** A clause about hearing nothing or not winning. Its subject is "it" if the last clause had the same subject. */
@@ -117,7 +117,7 @@ function silenceClause(
   { parent, context }: ClauseContext,
 ): string {
   const text = describeClaim(claim, context);
-  const subjectName = formatAddress(claim.who);
+  const subjectName = formatAddress(claim.actor);
   const isNamed =
     parent !== undefined && (isEventOfKind(parent, "electionStarted") || isEventOfKind(parent, "declaredDown"));
   return isNamed && text.startsWith(`${subjectName} `) ? `it${text.slice(subjectName.length)}` : text;
@@ -125,7 +125,7 @@ function silenceClause(
 
 function requestClause(claim: Extract<Claim, { kind: "asked" }>, { context, names: items }: ClauseContext): string {
   if (claim.id === "") return describeClaim(claim, context);
-  const verb = { put: "write", delete: "delete", get: "read", search: "search" }[claim.what];
+  const verb = { put: "write", delete: "delete", get: "read", search: "search" }[claim.operation];
   return `${shownName(claim.client)} asked to ${verb} ${items(claim.id)}`;
 }
 
@@ -135,7 +135,7 @@ function clause(reason: Reason, clauseContext: ClauseContext): string {
     case "fact":
       return eventClause(claim.fact, clauseContext) ?? describeClaim(claim, clauseContext.context);
     case "lost":
-      return describeLostMessages(claim, clauseContext.goesOn);
+      return describeLostMessages(claim, clauseContext.isExplainedLater);
     case "silence":
     case "failedElections":
       return silenceClause(claim, clauseContext);
@@ -207,15 +207,15 @@ function referBack([first, ...otherReasons]: SharedReasons, isNext: boolean): st
     case "copiesLost":
       return claim.to.length === 1 ? "that message was lost" : "those messages were lost";
     case "silence":
-      return `${formatAddress(claim.who)} heard nothing`;
+      return `${formatAddress(claim.actor)} heard nothing`;
     case "failedElections":
-      return `${shownName(claim.who)} did not win`;
+      return `${shownName(claim.actor)} did not win`;
     case "beats":
-      return `${shownName(claim.who)} is the leader`;
+      return `${shownName(claim.actor)} is the leader`;
     case "stored":
-      return `${shownName(claim.who)} stored it`;
+      return `${shownName(claim.actor)} stored it`;
     case "committed":
-      return `${shownName(claim.who)} committed it`;
+      return `${shownName(claim.actor)} committed it`;
     case "neverSent":
       return `${shownName(claim.from)} had not sent it`;
     case "arrived":
@@ -239,9 +239,9 @@ function describeVoters(votes: SharedReasons): string {
 }
 
 /** A key that is the same for equal reasons anywhere in the explanation. */
-function keyOf({ claim, event, flight }: Reason): string {
+function keyOf({ claim, event, messageId }: Reason): string {
   if (claim.kind === "controller") return JSON.stringify(claim.statement);
-  return `${claim.kind} ${claim.kind === "fact" ? claim.fact.sequence : `${event} ${flight}`}`;
+  return `${claim.kind} ${claim.kind === "fact" ? claim.fact.sequence : `${event} ${messageId}`}`;
 }
 
 /** Builds one paragraph. It remembers the reasons that were mentioned, and the number of clauses that are left. */
@@ -257,11 +257,11 @@ class ParagraphBuilder {
     this.#names = createItemNamer(context);
   }
 
-  of(root: Reason): string {
+  build(root: Reason): string {
     this.#mentionedKeys.add(keyOf(root));
-    const groups = this.#takeUnmentioned(root.because);
+    const groups = this.#takeUnmentioned(root.causes);
     if (groups.length === 0) return `${capitalize(describeClaim(root.claim, this.#context))}.`;
-    const subject = clause(root, { context: this.#context, names: this.#names, goesOn: true });
+    const subject = clause(root, { context: this.#context, names: this.#names, isExplainedLater: true });
     this.#sentences.push(capitalize(`${subject}, because ${this.#joinCauses(groups, root)}`));
     for (const group of groups) this.#explain(group, groups.length === 1);
     return `${this.#sentences.join(". ")}.`;
@@ -288,11 +288,8 @@ class ParagraphBuilder {
     const clauses = groups.map((group) => {
       const [first, ...otherReasons] = group;
       if (otherReasons.length > 0) return describeVoters(group);
-      const isExplainedLater =
-        this.#remainingClauses > 0 && first.because.some((reason) => this.#isUnmentioned(reason));
-      return toMidSentence(
-        clause(first, { context: this.#context, names: this.#names, parent, goesOn: isExplainedLater }),
-      );
+      const isExplainedLater = this.#remainingClauses > 0 && first.causes.some((reason) => this.#isUnmentioned(reason));
+      return toMidSentence(clause(first, { context: this.#context, names: this.#names, parent, isExplainedLater }));
     });
     return formatList([...new Set(clauses)]);
   }
@@ -301,7 +298,7 @@ class ParagraphBuilder {
   #explain(group: SharedReasons, isNext: boolean): void {
     if (this.#remainingClauses === 0) return;
     // Entries always arrive in messages, so it explains nothing to say that a message brought one.
-    const deeper = group.filter(({ claim }) => claim.kind !== "stored").flatMap(({ because }) => because);
+    const deeper = group.filter(({ claim }) => claim.kind !== "stored").flatMap(({ causes }) => causes);
     if (!deeper.some((reason) => this.#isUnmentioned(reason))) return;
     const groups = this.#takeUnmentioned(deeper);
     this.#remainingClauses -= 1;
@@ -316,5 +313,5 @@ class ParagraphBuilder {
 /** An explanation of an event as a paragraph. */
 export function formatExplanation({ reason }: Explanation, context: NarrationContext): string {
   if (isChronologicalExplanation(reason)) return formatChronologicalExplanation(reason, context);
-  return new ParagraphBuilder(context).of(reason);
+  return new ParagraphBuilder(context).build(reason);
 }

@@ -15,11 +15,11 @@ import type { NarrationContext } from "./eventText.ts";
  * True if the steps are listed chronologically rather than as a causal chain. This includes stale answers from
  * followers, because one follower's missing data does not explain another's.
  */
-export function isChronologicalExplanation({ claim, because }: Reason): boolean {
+export function isChronologicalExplanation({ claim, causes }: Reason): boolean {
   const isAnswer = claim.kind === "fact" && claim.fact.fact.kind === "answered";
   const isChronologicalClaim = (candidate: Reason["claim"]) =>
     isLeaderlessClaim(candidate) || (isAnswer && candidate.kind === "unapplied");
-  return isLeaderlessClaim(claim) || because.some((reason) => isChronologicalClaim(reason.claim));
+  return isLeaderlessClaim(claim) || causes.some((reason) => isChronologicalClaim(reason.claim));
 }
 
 function isKnown({ claim }: Reason): boolean {
@@ -36,7 +36,7 @@ function describeEffect({ claim }: Reason, context: NarrationContext): string {
 /** The sentence for one step, and those for the steps that explain it. */
 function sentencesOf(reason: Reason, context: NarrationContext): readonly string[] {
   const { claim } = reason;
-  const [first, ...otherCauses] = reason.because.filter(isKnown);
+  const [first, ...otherCauses] = reason.causes.filter(isKnown);
   if (first === undefined) return [describeClaim(claim, context)];
   if (claim.kind !== "lost" && claim.kind !== "copiesLost") {
     return [describeClaim(claim, context), ...[first, ...otherCauses].flatMap((cause) => sentencesOf(cause, context))];
@@ -57,7 +57,7 @@ function needsOwnSentence({ claim }: Reason): boolean {
 /** An explanation as a paragraph with one sentence for each step. */
 export function formatChronologicalExplanation(root: Reason, context: NarrationContext): string {
   const effectText = describeEffect(root, context);
-  const [first, ...otherSentences] = root.because.filter(isKnown).flatMap((reason) => sentencesOf(reason, context));
+  const [first, ...otherSentences] = root.causes.filter(isKnown).flatMap((reason) => sentencesOf(reason, context));
   if (first === undefined) return `${capitalize(effectText)}.`;
   const sentences = needsOwnSentence(root)
     ? [effectText, first, ...otherSentences]

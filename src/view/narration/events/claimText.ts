@@ -79,45 +79,45 @@ function describeCopiesLost({ from, to }: Extract<Claim, { kind: "copiesLost" }>
 }
 
 function describeUnapplied(
-  { who, version, id, how }: Extract<Claim, { kind: "unapplied" }>,
+  { actor, version, id, state }: Extract<Claim, { kind: "unapplied" }>,
   context: NarrationContext,
 ): string {
   const entry = describeWriteVersion(version);
   const write = id === "" ? entry : `the write of ${formatItem(id, context)}`;
-  switch (how) {
+  switch (state) {
     case "down":
-      return `${shownName(who)} does not have ${write}: it is down`;
+      return `${shownName(actor)} does not have ${write}: it is down`;
     case "absent":
-      return `${shownName(who)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
+      return `${shownName(actor)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
     case "unsearchable":
-      return `${shownName(who)} has applied ${write}, but its searches see that write only after the next refresh`;
+      return `${shownName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
-      return `${shownName(who)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
+      return `${shownName(actor)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
   }
 }
 
-function describeSilence({ who, lasted, leader }: Extract<Claim, { kind: "silence" }>): string {
+function describeSilence({ actor, duration, leader }: Extract<Claim, { kind: "silence" }>): string {
   const sourceText = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
-  return `${formatAddress(who)} heard ${sourceText} for ${formatDuration(lasted)}`;
+  return `${formatAddress(actor)} heard ${sourceText} for ${formatDuration(duration)}`;
 }
 
-function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
+function describeFailedElections({ actor, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
   return from === to
-    ? `${shownName(who)} did not win the election in term ${to}`
-    : `${shownName(who)} won none of its elections from term ${from} to term ${to}`;
+    ? `${shownName(actor)} did not win the election in term ${to}`
+    : `${shownName(actor)} won none of its elections from term ${from} to term ${to}`;
 }
 
-function describeCommitted({ who, index, copies }: Extract<Claim, { kind: "committed" }>): string {
-  if (copies.length === 0) return `${shownName(who)} learned that everything up to entry ${index} is committed`;
-  const holdersText = copies.length === 1 ? "it needed no other replica" : `${formatNames(copies)} had it`;
-  return `${shownName(who)} committed up to entry ${index}: ${holdersText}`;
+function describeCommitted({ actor, index, storedOn }: Extract<Claim, { kind: "committed" }>): string {
+  if (storedOn.length === 0) return `${shownName(actor)} learned that everything up to entry ${index} is committed`;
+  const holdersText = storedOn.length === 1 ? "it needed no other replica" : `${formatNames(storedOn)} had it`;
+  return `${shownName(actor)} committed up to entry ${index}: ${holdersText}`;
 }
 
 function describeClientRequest(
-  { client, what, id }: Extract<Claim, { kind: "asked" }>,
+  { client, operation, id }: Extract<Claim, { kind: "asked" }>,
   context: NarrationContext,
 ): string {
-  const verb = { put: "asked to write", delete: "asked to delete", get: "read", search: "searched" }[what];
+  const verb = { put: "asked to write", delete: "asked to delete", get: "read", search: "searched" }[operation];
   return `${shownName(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
 }
 
@@ -142,9 +142,9 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "failedElections":
       return describeFailedElections(claim);
     case "beats":
-      return `${shownName(claim.who)} sends heartbeats as the leader in term ${claim.term}`;
+      return `${shownName(claim.actor)} sends heartbeats as the leader in term ${claim.term}`;
     case "stored":
-      return `${shownName(claim.who)} stored ${describeWriteVersion(claim.version)}`;
+      return `${shownName(claim.actor)} stored ${describeWriteVersion(claim.version)}`;
     case "committed":
       return describeCommitted(claim);
     case "asked":
@@ -156,7 +156,7 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "neverSent":
       return `${shownName(claim.from)} had not sent ${describeWriteVersion(claim.version)} to ${shownName(claim.to)}`;
     case "refusesWrites":
-      return `${shownName(claim.who)} rejects replicated writes`;
+      return `${shownName(claim.actor)} rejects replicated writes`;
     case "began":
       return "the run had just started and had no leader";
     case "earlier":

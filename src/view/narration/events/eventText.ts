@@ -11,7 +11,7 @@ import {
 } from "../../../model/protocol/events/events.ts";
 import type { Version, WriteOperation } from "../../../model/protocol/item.ts";
 import type { MetadataEvent } from "../../../model/protocol/leaderless/metadata.ts";
-import { nameAsOf, shownName, withShownNames } from "../../names/shownNames.ts";
+import { shownName, withNamesAsOf, withShownNames } from "../../names/shownNames.ts";
 import { labelMember } from "../../store/controller/controllerStatusText.ts";
 import { formatCount, formatNames } from "../../store/format.ts";
 import {
@@ -288,7 +288,7 @@ export function describeEvent(event: ClusterEvent, context: NarrationContext): s
     return event.fact.kind === "writeLost"
       ? `The acknowledged write of ${formatItem(event.fact.id, context)} is at risk: the old leader will roll it back`
       : "Allowed by the settings: an acknowledged write will be rolled back";
-  return nameAsOf(event.at, () => {
+  return withNamesAsOf(event.at, () => {
     switch (event.source) {
       case "replica":
         return describeReplicaEvent(shownName(event.replicaId), event.fact, context);

@@ -10,7 +10,7 @@ import {
   isNextFact,
   type WorldEvent,
 } from "../../../model/protocol/events/events.ts";
-import { nameAsOf, shownName } from "../../names/shownNames.ts";
+import { shownName, withNamesAsOf } from "../../names/shownNames.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../../store/events/failedElections.ts";
 import { formatCount, formatNames } from "../../store/format.ts";
 import { describeEvent, isAtRisk, type NarrationContext } from "./eventText.ts";
@@ -38,12 +38,12 @@ export type FeedRow =
   | (FailedElectionStreak & {
       readonly kind: "elections";
       /** True when the feed may have dropped earlier events of this row, so that the real number may be higher. */
-      readonly isAtLeast: boolean;
+      readonly isCountLowerBound: boolean;
     });
 
 interface FeedOptions {
   /** The sequence number of the last event before the playhead. Undefined at the end of the run. */
-  readonly fact?: number | undefined;
+  readonly lastEventSequence?: number | undefined;
   /** True when the feed may have dropped some older elections. */
   readonly lacksElections?: boolean;
 }
@@ -109,9 +109,9 @@ function findLossCause(events: readonly ClusterEvent[], from: number, end: numbe
  */
 export function buildFeedRows(
   events: readonly ClusterEvent[],
-  { fact, lacksElections = false }: FeedOptions = {},
+  { lastEventSequence, lacksElections = false }: FeedOptions = {},
 ): readonly FeedRow[] {
-  const failed = findFailedElectionStreaks(events, fact);
+  const failed = findFailedElectionStreaks(events, lastEventSequence);
   const electionsByEvent = new Map(
     failed.flatMap((elections) => elections.events.map((event) => [event, elections] as const)),
   );
@@ -122,11 +122,11 @@ export function buildFeedRows(
     const elections = electionsByEvent.get(event);
     if (elections !== undefined) {
       if (elections.events[0] === event)
-        rows.push({ ...elections, kind: "elections", isAtLeast: lacksElections && elections.isFirst });
+        rows.push({ ...elections, kind: "elections", isCountLowerBound: lacksElections && elections.isFirst });
       index += 1;
       continue;
     }
-    const [unknown, ...otherUnknowns] = collectUnknownWrites(events, index, fact);
+    const [unknown, ...otherUnknowns] = collectUnknownWrites(events, index, lastEventSequence);
     if (unknown !== undefined && otherUnknowns.length > 0) {
       rows.push({ kind: "unknown", writes: [unknown, ...otherUnknowns] });
       index += 1 + otherUnknowns.length;
@@ -174,7 +174,7 @@ export function sliceRowsAround(rows: readonly FeedRow[], lastEventSequence: num
   const countEvents = (someRows: readonly FeedRow[]) =>
     someRows.reduce((sum, row) => sum + getRowEvents(row).length, 0);
   return {
-    shown: rows.slice(start, end),
+    visibleRows: rows.slice(start, end),
     older: countEvents(rows.slice(0, start)),
     newer: countEvents(rows.slice(end)),
   };
@@ -195,9 +195,13 @@ function describeCause(cause: ClusterEvent | undefined, context: NarrationContex
   return subject === undefined ? `. ${sentence}` : ` when ${subject.toLowerCase()}${sentence.slice(subject.length)}`;
 }
 
-function describeElection({ replicaId, elections, isAtLeast }: Extract<FeedRow, { kind: "elections" }>): string {
+function describeElection({
+  replicaId,
+  elections,
+  isCountLowerBound,
+}: Extract<FeedRow, { kind: "elections" }>): string {
   const { term, preVote } = (elections.at(-1) ?? elections[0]).fact;
-  const countText = `${isAtLeast ? "at least " : ""}${formatCount(elections.length)} times`;
+  const countText = `${isCountLowerBound ? "at least " : ""}${formatCount(elections.length)} times`;
   return preVote
     ? `${shownName(replicaId)} has requested pre-votes ${countText} without winning a majority for term ${term}`
     : `${shownName(replicaId)} has stood for election ${countText} without winning, and is now in term ${term}`;
@@ -217,10 +221,10 @@ export function describeFeedRow(row: FeedRow, context: NarrationContext): string
     case "losses":
       if (isAtRisk(row.losses[0], context))
         return `${plural(row.losses.length, "acknowledged write")} at risk: the old leader will roll them back`;
-      return `${plural(row.losses.length, "acknowledged write")} lost${nameAsOf(row.losses[0].at, () => describeCause(row.cause, context))}`;
+      return `${plural(row.losses.length, "acknowledged write")} lost${withNamesAsOf(row.losses[0].at, () => describeCause(row.cause, context))}`;
     case "unknown":
       return describeUnknownWrites(row.writes);
     case "elections":
-      return nameAsOf(getRowBounds(row).first.at, () => describeElection(row));
+      return withNamesAsOf(getRowBounds(row).first.at, () => describeElection(row));
   }
 }

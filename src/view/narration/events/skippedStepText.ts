@@ -18,7 +18,7 @@ import {
 
 /** A setting and its value as text: "the replication mode", "quorum". */
 interface SettingText {
-  readonly thing: string;
+  readonly settingName: string;
   readonly value: string;
 }
 
@@ -32,17 +32,17 @@ function indexValue(index: SearchIndexConfig | undefined): string {
 function describeSimpleSetting(setting: Setting, hasController = false): SettingText | undefined {
   switch (setting.kind) {
     case "setMode":
-      return { thing: "the replication mode", value: setting.mode };
+      return { settingName: "the replication mode", value: setting.mode };
     case "setDegrade":
-      return { thing: "degraded mode", value: setting.synchronousDegrades ? "allowed" : "not allowed" };
+      return { settingName: "degraded mode", value: setting.synchronousDegrades ? "allowed" : "not allowed" };
     case "setRule":
-      return { thing: `the rule “${labelRule(setting.rule, hasController)}”`, value: setting.on ? "on" : "off" };
+      return { settingName: `the rule “${labelRule(setting.rule, hasController)}”`, value: setting.on ? "on" : "off" };
     case "setSearchIndex":
-      return { thing: "search", value: indexValue(setting.index) };
+      return { settingName: "search", value: indexValue(setting.index) };
     case "setNprobe":
-      return { thing: "the search scope", value: describeNprobe(setting.nprobe) };
+      return { settingName: "the search scope", value: describeNprobe(setting.nprobe) };
     case "setRouting":
-      return { thing: "routing", value: ROUTING_LABELS[setting.routing] };
+      return { settingName: "routing", value: ROUTING_LABELS[setting.routing] };
     case "setRetries":
     case "setLoadBalancing":
     case "setQueueTimeout":
@@ -50,14 +50,14 @@ function describeSimpleSetting(setting: Setting, hasController = false): Setting
       return describeOverloadSetting(setting);
     case "setAskAgain": {
       const value = setting.askAgainAfter === 0 ? "never" : `after ${formatDuration(setting.askAgainAfter)}`;
-      return { thing: "backup requests", value };
+      return { settingName: "backup requests", value };
     }
     case "setLeaderless":
-      return { thing: "the leaderless options", value: `“${describeLeaderlessSettings(setting.settings)}”` };
+      return { settingName: "the leaderless options", value: `“${describeLeaderlessSettings(setting.settings)}”` };
     case "setGameDay": {
       const { plan } = setting;
       const value = plan === undefined ? "none" : `“${describeRandomFault(plan)} every ${formatDuration(plan.every)}”`;
-      return { thing: "random faults", value };
+      return { settingName: "random faults", value };
     }
     default:
       return undefined;
@@ -166,9 +166,9 @@ export function describeSkippedStep(
 ): string {
   const settingText = describeSimpleSetting(step, hasController);
   if (settingText === undefined) return describePartialSkip(step, parts, currentSetting ?? step, hasController);
-  const { thing, value } = settingText;
+  const { settingName, value } = settingText;
   const currentValue = currentSetting === undefined ? undefined : describeSimpleSetting(currentSetting)?.value;
-  if (currentValue === undefined) return `The script skips a step here: it would have set ${thing} to ${value}`;
-  if (currentValue === value) return `The script sets ${thing} to ${value} here, which you had already chosen`;
-  return `The script would have set ${thing} to ${value} here. Your setting stays: ${currentValue}`;
+  if (currentValue === undefined) return `The script skips a step here: it would have set ${settingName} to ${value}`;
+  if (currentValue === value) return `The script sets ${settingName} to ${value} here, which you had already chosen`;
+  return `The script would have set ${settingName} to ${value} here. Your setting stays: ${currentValue}`;
 }

@@ -21,7 +21,7 @@ export function narrateAllDown(facts: StoryState, total: number): Story {
   const subject = total === 1 ? `the only ${noun} is` : `all ${spellNumber(total)} ${noun}s are`;
   const step = createPowerOnButton(facts);
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: `Writes have stopped: ${subject} down.`,
     reason: `${facts.controller?.status === "down" ? "So is the controller. " : ""}A crash erases a replica's memory, but its disk survives.`,
     question: total === 1 ? "What will it remember?" : "What will they remember?",

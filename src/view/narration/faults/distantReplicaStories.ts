@@ -35,7 +35,7 @@ function suggestMovingBack([first, ...otherReplicas]: readonly [ReplicaSummary, 
     ...otherReplicas.map(moveBackCommand),
   );
   if (otherReplicas.length > 0) return { question: "What if they were nearby again?", step };
-  return { about: first.replicaId, question: `What if ${subject} were nearby again?`, step };
+  return { subjectId: first.replicaId, question: `What if ${subject} were nearby again?`, step };
 }
 
 /** Formats these clients' write latency, such as "52 ms (was 49 ms)". Undefined until a write completes. */
@@ -50,8 +50,9 @@ function formatLatencyChange(context: StoryContext, selectedClients: readonly Cl
 /** Compares the write latency of nearby clients with the latency of the clients attached to `distantReplica`. */
 function describeWriteLatency(context: StoryContext, distantReplica: ReplicaSummary): string {
   const { clients, replicas } = context.facts;
-  const isNear = ({ home }: ClientSummary) => !replicas.some((replica) => replica.replicaId === home && isFar(replica));
-  const homeClients = clients.filter(({ home }) => home === distantReplica.replicaId);
+  const isNear = ({ homeReplica }: ClientSummary) =>
+    !replicas.some((replica) => replica.replicaId === homeReplica && isFar(replica));
+  const homeClients = clients.filter(({ homeReplica }) => homeReplica === distantReplica.replicaId);
   const [nearLatencyText, distantLatencyText] = [
     formatLatencyChange(context, clients.filter(isNear)),
     formatLatencyChange(context, homeClients),
@@ -71,19 +72,19 @@ function isOnlyDistance({ run, facts, health }: StoryContext): boolean {
   return (
     run.network.overrides.length === 0 &&
     run.cluster.regions.length === 0 &&
-    facts.cuts.length === 0 &&
-    !health.alive.some(isSlowed)
+    facts.disconnectedLinks.length === 0 &&
+    !health.liveReplicas.some(isSlowed)
   );
 }
 
 /** Returns undefined unless a replica is distant and writes still succeed. Omit `leader` in a leaderless cluster. */
 export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const { health, past, config } = context;
-  const [first, ...otherReplicas] = health.alive.filter(isFar);
+  const { health, history, config } = context;
+  const [first, ...otherReplicas] = health.liveReplicas.filter(isFar);
   if (first === undefined || !(leader ? canAcknowledgeWrites(health, leader) : canAllCoordinateWrites(health)))
     return undefined;
   const distantReplicas = [first, ...otherReplicas] as const;
-  const lastDistanceCommand = past.done.findLast(({ command }) => command.kind === "distance")?.command;
+  const lastDistanceCommand = history.executedCommands.findLast(({ command }) => command.kind === "distance")?.command;
   const distantReplica =
     distantReplicas.find(
       ({ replicaId }) => lastDistanceCommand?.kind === "distance" && lastDistanceCommand.replicaId === replicaId,
@@ -119,8 +120,8 @@ export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSu
 }
 
 /** True if the last command moved a replica. That story then takes priority over earlier faults. */
-export function wasReplicaJustMoved({ past }: StoryContext): boolean {
-  return past.done.at(-1)?.command.kind === "distance";
+export function wasReplicaJustMoved({ history }: StoryContext): boolean {
+  return history.executedCommands.at(-1)?.command.kind === "distance";
 }
 
 /** Explains an election whose votes may arrive after the election timeout. Undefined if they can arrive in time. */
@@ -128,9 +129,9 @@ export function explainSlowVotes({
   health,
   config,
 }: StoryContext): (StorySuggestion & Pick<Story, "reason">) | undefined {
-  const { alive, majority } = health;
-  const [first, ...otherReplicas] = alive.filter(isFar);
-  const distances = alive.map(({ conditions }) => conditions.distance ?? ZERO).sort((a, b) => a - b);
+  const { liveReplicas, majority } = health;
+  const [first, ...otherReplicas] = liveReplicas.filter(isFar);
+  const distances = liveReplicas.map(({ conditions }) => conditions.distance ?? ZERO).sort((a, b) => a - b);
   // The best case: the nearest replica is the candidate, and waits for the last vote of a majority.
   const quorumDistance = (distances[0] ?? 0) + (distances[majority - 1] ?? 0);
   if (first === undefined || majority < 2 || 2 * quorumDistance < config.electionTimeout.min) return undefined;

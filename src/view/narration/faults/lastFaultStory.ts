@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
-import { between, type Micros, seconds } from "../../../base/units.ts";
+import { type Micros, seconds, timeBetween } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { FaultKind } from "../../../model/protocol/faults/faultTable.ts";
@@ -76,7 +76,7 @@ function narrateActiveFault(context: StoryContext, { command, replica, leader }:
 
 function explainWipe(context: StoryContext, replica: ReplicaSummary, at: Micros): string {
   if (replica.role === "leader") return "It leads with the data that it has now.";
-  const lacksOlderData = replica.lagEntries > 0 && replica.lag >= between(at, context.facts.virtualNow);
+  const lacksOlderData = replica.lagEntries > 0 && replica.lag >= timeBetween(at, context.facts.virtualNow);
   return replica.isEmpty || lacksOlderData || hasBacklog(context, replica)
     ? "It still lacks data that other replicas have."
     : "It has since copied what the other replicas had then.";
@@ -116,8 +116,8 @@ function describePastFault(context: StoryContext, { command, at, replica, leader
 
 function narratePastFault(context: StoryContext, fault: LastFault): Story | undefined {
   const { facts, health } = context;
-  const target = fault.leader ?? health.alive[0];
-  if (target === undefined || between(fault.at, facts.virtualNow) > PAST_FAULT_STORY_TIME) return undefined;
+  const target = fault.leader ?? health.liveReplicas[0];
+  if (target === undefined || timeBetween(fault.at, facts.virtualNow) > PAST_FAULT_STORY_TIME) return undefined;
   const faultStory = describePastFault(context, fault);
   return (
     faultStory && {
@@ -129,25 +129,29 @@ function narratePastFault(context: StoryContext, fault: LastFault): Story | unde
 }
 
 /** An election is over too quickly to be seen at real speed. */
-function describeElectionSince({ past }: StoryContext, { command, at, leader, replica }: LastFault): string {
+function describeElectionSince({ history }: StoryContext, { command, at, leader, replica }: LastFault): string {
   const isIntended = (command.kind === "transfer" || command.kind === "promote") && replica === leader;
-  if (leader === undefined || isIntended || (findElectionWin(past, leader.replicaId)?.at ?? 0) <= at) return "";
+  if (leader === undefined || isIntended || (findElectionWin(history, leader.replicaId)?.at ?? 0) <= at) return "";
   return ` ${nameOf(leader.replicaId)} now leads a new term.`;
 }
 
 /** Undefined if the last command was no fault. Omit `leader` in a leaderless cluster. */
 export function narrateLastFault(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const { past, health } = context;
-  const lastCommand = past.done.findLast(({ command, isOwn }) => isOwn || command.kind !== "resume");
-  if (lastCommand === undefined || !lastCommand.isOwn || health.total === 1) return undefined;
+  const { history, health } = context;
+  const lastCommand = history.executedCommands.findLast(
+    ({ command, isByUser }) => isByUser || command.kind !== "resume",
+  );
+  if (lastCommand === undefined || !lastCommand.isByUser || health.total === 1) return undefined;
   const { command, event } = lastCommand;
-  const replica = health.alive.find(({ replicaId }) => "replicaId" in command && replicaId === command.replicaId);
+  const replica = health.liveReplicas.find(
+    ({ replicaId }) => "replicaId" in command && replicaId === command.replicaId,
+  );
   const fault = { command, at: event.at, replica, leader };
   const story = narrateActiveFault(context, fault) ?? narratePastFault(context, fault);
   return (
     story && {
       ...story,
-      ...(replica && { about: replica.replicaId }),
+      ...(replica && { subjectId: replica.replicaId }),
       reason: `${story.reason}${describeElectionSince(context, fault)}`,
     }
   );

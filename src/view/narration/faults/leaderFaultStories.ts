@@ -50,14 +50,14 @@ export function explainMissingQuorum(health: ClusterHealth, leader: ReplicaSumma
 
 /** Finds the first write since the last partition that was acknowledged on the other side from `replica`. */
 export function findWriteMissedBy(
-  { past, health }: StoryContext,
+  { history, health }: StoryContext,
   replica: ReplicaSummary,
 ): { readonly id: string; readonly sequence: number } | undefined {
-  const lastPartition = past.done.findLast(({ command }) => isPartitionCommand(command));
+  const lastPartition = history.executedCommands.findLast(({ command }) => isPartitionCommand(command));
   const reachableIds = findReachableReplicas(health, replica).map(({ replicaId }) => replicaId);
   const [leader] = health.leaders;
   if (lastPartition === undefined) return undefined;
-  for (const { at, fact, sequence } of past.events) {
+  for (const { at, fact, sequence } of history.events) {
     if (fact.kind !== "writeAcknowledged" || fact.operation.kind !== "put") continue;
     const { stamp, term } = fact.version;
     const writerId = stamp?.coordinator ?? (term === leader?.term ? leader.replicaId : undefined);
@@ -76,7 +76,8 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
   const question =
     replica.role === "leader" ? "What does a search there find?" : `What does a search on ${replicaName} find?`;
   // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
-  const isFeedTrimmed = context.facts.feedOmitted > 0 && context.past.events.every(({ source }) => source !== "client");
+  const isFeedTrimmed =
+    context.facts.feedOmitted > 0 && context.history.events.every(({ source }) => source !== "client");
   const canMissWrite = findUnreachableReplicas(context.health, replica).some((candidate) =>
     isReachableByClient(context.health, candidate),
   );
@@ -93,12 +94,11 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
 export function suggestRecovery(context: StoryContext, replica: ReplicaSummary, isIsolated: boolean): StorySuggestion {
   const { replicaId: subjectId, alive } = replica;
   const replicaName = nameOf(subjectId);
-  if (!alive)
-    return { about: subjectId, question: `What has ${replicaName} missed?`, step: createRestartButton(subjectId) };
+  if (!alive) return { subjectId, question: `What has ${replicaName} missed?`, step: createRestartButton(subjectId) };
   return isIsolated
-    ? { about: subjectId, ...suggestForIsolated(context, replica) }
+    ? { subjectId, ...suggestForIsolated(context, replica) }
     : {
-        about: subjectId,
+        subjectId,
         question: `What will ${replicaName} know when it resumes?`,
         step: createResumeButton(subjectId),
       };
@@ -109,8 +109,8 @@ function findIsolatedClients({ facts, health }: StoryContext, leader: ReplicaSum
   const unreachableReplicas = findUnreachableReplicas(health, leader);
   return facts.clients.filter(
     ({ clientId }) =>
-      isConnected(facts.cuts, clientId, leader.replicaId) &&
-      unreachableReplicas.every(({ replicaId }) => !isConnected(facts.cuts, clientId, replicaId)),
+      isConnected(facts.disconnectedLinks, clientId, leader.replicaId) &&
+      unreachableReplicas.every(({ replicaId }) => !isConnected(facts.disconnectedLinks, clientId, replicaId)),
   );
 }
 
@@ -119,8 +119,10 @@ function areOnlyBlockedClients({ facts, health }: StoryContext, selectedClients:
   const writableLeaders = health.leaders.filter((leader) => canAcknowledgeWrites(health, leader));
   return facts.clients.every((client) => {
     if (selectedClients.includes(client)) return true;
-    const canWrite = writableLeaders.some(({ replicaId }) => isConnected(facts.cuts, client.clientId, replicaId));
-    return canWrite && selectedClients.every(({ home }) => home !== client.home);
+    const canWrite = writableLeaders.some(({ replicaId }) =>
+      isConnected(facts.disconnectedLinks, client.clientId, replicaId),
+    );
+    return canWrite && selectedClients.every(({ homeReplica }) => homeReplica !== client.homeReplica);
   });
 }
 
@@ -146,7 +148,7 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
   const unreachableReplicas = findUnreachableReplicas(health, leader);
   const sentence = describeIsolatedLeader(context, leader);
   const canReachOthers = unreachableReplicas.some(
-    ({ replicaId }) => !facts.cuts.some(({ from, to }) => from === leader.replicaId && to === replicaId),
+    ({ replicaId }) => !facts.disconnectedLinks.some(({ from, to }) => from === leader.replicaId && to === replicaId),
   );
   const healSuggestion = { question: "What happens when the partition heals?", step: createHealButton() };
   if (canReachOthers) {
@@ -158,11 +160,11 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
   }
   if (!unreachableReplicas.some((replica) => canWinElection(health, replica))) {
     // A follower that reaches both sides could win, but it starts no election while it hears from the leader.
-    const reason = health.alive.some((replica) => canWinElection(health, replica))
+    const reason = health.liveReplicas.some((replica) => canWinElection(health, replica))
       ? `No follower that has lost ${leaderName} reaches enough voters to replace it.`
       : "Too few followers are left to elect a new leader.";
     // If other replicas are down, healing the partition may not be the fix that restores writes.
-    const lacksQuorum = health.dead.length > 0 && !canAcknowledgeWrites(health, leader);
+    const lacksQuorum = health.deadReplicas.length > 0 && !canAcknowledgeWrites(health, leader);
     const remedy = lacksQuorum
       ? suggestFix(health, (healthAfter) => canAcknowledgeWrites(healthAfter, leader))
       : undefined;
@@ -170,7 +172,7 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
   }
   return {
     sentence,
-    reason: `${unreachableReplicas.length === health.alive.length - 1 ? "The followers" : "Some followers"} no longer hear from ${leaderName}, so they hold an election.`,
+    reason: `${unreachableReplicas.length === health.liveReplicas.length - 1 ? "The followers" : "Some followers"} no longer hear from ${leaderName}, so they hold an election.`,
     ...suggestWaiting(context, "Who becomes their leader?", "Watch them vote."),
   };
 }
@@ -178,7 +180,7 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
 /** The story when the only leader is paused. */
 export function narratePausedLeader(context: StoryContext, leader: ReplicaSummary): Story {
   const leaderName = nameOf(leader.replicaId);
-  const canOthersElect = context.health.alive.some(
+  const canOthersElect = context.health.liveReplicas.some(
     (replica) => replica !== leader && canWinElection(context.health, replica),
   );
   const sentence = `Writes have stopped: the leader ${leaderName} is paused.`;
@@ -199,7 +201,7 @@ export function narratePausedLeader(context: StoryContext, leader: ReplicaSummar
 /** The story when a viable candidate starts an election although `leader` still works. */
 export function narrateChallengedLeader(context: StoryContext, leader: ReplicaSummary): Story {
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: `An election has started although ${nameOf(leader.replicaId)} is still leader.`,
     reason: describeCandidates(context),
     ...suggestWaiting(context, "Who will win?", "Watch them vote."),
@@ -208,7 +210,7 @@ export function narrateChallengedLeader(context: StoryContext, leader: ReplicaSu
 
 function narrateSameTermLeaders(rivalLeaders: readonly ReplicaSummary[]): Story {
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: `Split brain: ${formatReplicaNames(rivalLeaders)} are leaders in one term.`,
     reason: "A safety rule is off, a disk lost a vote, or a promotion was forced.",
     question: "Which guarantees still hold?",
@@ -221,8 +223,8 @@ function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, 
   const [newLeaderName, oldLeaderName] = [nameOf(leader.replicaId), nameOf(stale.replicaId)];
   if (!isResponsive(leader)) {
     return {
-      about: leader.replicaId,
-      explains: "writeOutage",
+      subjectId: leader.replicaId,
+      explainedFailures: "writeOutage",
       sentence: `The leader ${newLeaderName} is paused. ${oldLeaderName} still acts as leader.`,
       reason: `${oldLeaderName} has not heard that ${newLeaderName} was elected.`,
       question: `What happens when ${newLeaderName} resumes?`,
@@ -231,7 +233,7 @@ function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, 
   }
   if (!context.config.rules.rejectStaleTerms) {
     return {
-      explains: "someFailures",
+      explainedFailures: "someFailures",
       sentence: `${newLeaderName} and ${oldLeaderName} both act as leader.`,
       reason: "The rule that makes replicas reject a deposed leader is off.",
       question: "Which guarantees still hold?",
@@ -241,10 +243,10 @@ function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, 
   const lostWritesStory = narrateLostWrites(context, leader);
   if (lostWritesStory !== undefined) return lostWritesStory;
   // After a partition heals, the stale leader steps down within moments, which needs no story.
-  if (context.past.done.at(-1)?.command.kind === "heal" && context.health.dead.length === 0)
+  if (context.history.executedCommands.at(-1)?.command.kind === "heal" && context.health.deadReplicas.length === 0)
     return narrateHealthyCluster(context, leader);
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: `${newLeaderName} was elected, but ${oldLeaderName} still acts as leader.`,
     reason: `${oldLeaderName} is about to learn that ${newLeaderName} has replaced it.`,
     ...suggestWaiting(context, `What does ${oldLeaderName} do then?`, `Watch ${oldLeaderName}.`),
@@ -260,7 +262,7 @@ export function narrateMultipleLeaders(
   const rivalLeaders = older.filter(({ term }) => term === leader.term);
   if (rivalLeaders.length > 0) return narrateSameTermLeaders([leader, ...rivalLeaders]);
   const stale = older.find((replica) => canAcknowledgeWrites(context.health, replica)) ?? older[0];
-  return { about: stale.replicaId, ...narrateStaleLeader(context, leader, stale) };
+  return { subjectId: stale.replicaId, ...narrateStaleLeader(context, leader, stale) };
 }
 
 /** The story while the deposed leader `stale` still believes that it leads. */
@@ -269,7 +271,7 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
   const [newLeaderName, oldLeaderName] = [nameOf(leader.replicaId), nameOf(stale.replicaId)];
   if (!isResponsive(stale)) {
     return {
-      explains: "someFailures",
+      explainedFailures: "someFailures",
       sentence: `${oldLeaderName} is paused, and ${newLeaderName} took over.`,
       reason: `${oldLeaderName} still thinks it is the leader.`,
       question: `What does ${oldLeaderName} do when it resumes?`,
@@ -285,16 +287,22 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
     const healQuestion = "What happens when the partition heals?";
     return willAcceptDoomedWrites
       ? {
-          explains: "someFailures",
+          explainedFailures: "someFailures",
           sentence,
           reason: unawareText,
           ...suggestWaitingForWrite(context, healQuestion, `Wait until ${oldLeaderName} acknowledges the next write.`),
         }
-      : { explains: "someFailures", sentence, reason: unawareText, question: healQuestion, step: createHealButton() };
+      : {
+          explainedFailures: "someFailures",
+          sentence,
+          reason: unawareText,
+          question: healQuestion,
+          step: createHealButton(),
+        };
   }
   if (!canAcknowledgeWrites(health, leader)) {
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: `${newLeaderName} and ${oldLeaderName} both act as leader. Neither has a quorum.`,
       reason: explainMissingQuorum(health, isResponsive(leader) ? leader : stale),
       question: "How can writes resume?",
@@ -302,8 +310,8 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
     };
   }
   const reason = explainMissingQuorum(health, stale);
-  const { clients, cuts } = context.facts;
-  const baseStory = clients.every(({ clientId }) => isConnected(cuts, clientId, leader.replicaId))
+  const { clients, disconnectedLinks } = context.facts;
+  const baseStory = clients.every(({ clientId }) => isConnected(disconnectedLinks, clientId, leader.replicaId))
     ? {
         sentence: `${newLeaderName} is now the leader. ${describeWrites(context, leader)}`,
         reason: `${sentence} ${reason}`,
@@ -311,7 +319,7 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
     : { sentence, reason };
   return (
     narrateStaleAnswer(context, stale) ?? {
-      explains: "someFailures",
+      explainedFailures: "someFailures",
       ...baseStory,
       ...suggestForIsolated(context, stale),
     }

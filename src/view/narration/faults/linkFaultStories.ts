@@ -29,7 +29,7 @@ function explainLink(
   leader?: ReplicaSummary,
 ): string | undefined {
   const endpoints = [from, to];
-  if (!endpoints.every((end) => isClient(end) || health.alive.some(({ replicaId }) => replicaId === end)))
+  if (!endpoints.every((end) => isClient(end) || health.liveReplicas.some(({ replicaId }) => replicaId === end)))
     return undefined;
   const hasLeaderEnd = leader !== undefined && endpoints.includes(leader.replicaId);
   if (endpoints.some(isClient)) {
@@ -49,7 +49,7 @@ function explainLink(
 export function narrateDisconnectedLink(context: StoryContext, link: Link, leader?: ReplicaSummary): Story | undefined {
   const { from, to } = link;
   const isDisconnected = (a: Address, b: Address): boolean =>
-    context.facts.cuts.some((blocked) => blocked.from === a && blocked.to === b);
+    context.facts.disconnectedLinks.some((blocked) => blocked.from === a && blocked.to === b);
   const reason = explainLink(context, link, leader);
   if (reason === undefined || !isDisconnected(from, to)) return undefined;
   return {

@@ -31,7 +31,7 @@ export function narrateDiskFault(
 ): Story | undefined {
   const { replicaId, disk, conditions } = replica;
   const replicaName = nameOf(replicaId);
-  if (disk.lies) {
+  if (disk.isLying) {
     return {
       sentence: `${replicaName}'s disk confirms writes before they are safe.`,
       reason: `Clients cannot notice that while ${replicaName} keeps running.`,
@@ -49,7 +49,7 @@ export function narrateDiskFault(
 }
 
 export function narrateCorruptRecord({ replicaId, disk }: ReplicaSummary): Story | undefined {
-  if (!disk.damaged) return undefined;
+  if (!disk.isDamaged) return undefined;
   const replicaName = nameOf(replicaId);
   return {
     sentence: `A record on ${replicaName}'s disk is corrupt.`,

@@ -34,7 +34,7 @@ function withClause(story: Story, clause: string, equivalents: readonly string[]
 
 /** Offers the whole region back where the story offers to restart or replace one of its replicas. */
 function withRestoreButton(story: Story, { facts }: StoryContext, downRegions: readonly Region[]): Story {
-  const { about: _, note: _note, ...baseStory } = story;
+  const { subjectId: _, note: _note, ...baseStory } = story;
   const offeredCommand = story.step?.action.kind === "give" ? story.step.action.commands[0] : undefined;
   if (offeredCommand?.kind !== "restart" && offeredCommand?.kind !== "replaceReplica") return story;
   const region = downRegions.find(({ replicas }) => replicas.includes(offeredCommand.replicaId));
@@ -49,14 +49,16 @@ function withRestoreButton(story: Story, { facts }: StoryContext, downRegions: r
 }
 
 function narrateOutage(story: Story, { health, facts }: StoryContext, downRegions: readonly Region[]): Story {
-  const { alive, dead, total, rules, leaders } = health;
+  const { liveReplicas, deadReplicas, total, rules, leaders } = health;
   const clause = `${formatRegions(downRegions)} ${isOrAre(downRegions)} down`;
-  const lostReplicas = dead.filter(({ replicaId }) => downRegions.some(({ replicas }) => replicas.includes(replicaId)));
-  const isOnlyLoss = lostReplicas.length === dead.length;
+  const lostReplicas = deadReplicas.filter(({ replicaId }) =>
+    downRegions.some(({ replicas }) => replicas.includes(replicaId)),
+  );
+  const isOnlyLoss = lostReplicas.length === deadReplicas.length;
   // A controller's stories name the more precise cause, such as the in-sync set.
   const isCause =
-    isOnlyLoss && !facts.controller && !canSustainWrites(rules, listReplicaIds(alive), leaders[0]?.replicaId);
-  if (isCause && story.explains === "writeOutage")
+    isOnlyLoss && !facts.controller && !canSustainWrites(rules, listReplicaIds(liveReplicas), leaders[0]?.replicaId);
+  if (isCause && story.explainedFailures === "writeOutage")
     return {
       ...story,
       sentence: `Writes have stopped: ${clause}.`,
@@ -65,7 +67,7 @@ function narrateOutage(story: Story, { health, facts }: StoryContext, downRegion
         `${downRegions.length === 1 ? "It holds" : "They hold"} ${spellNumber(lostReplicas.length)} of the ${spellNumber(total)} replicas`,
       ),
     };
-  const survivors = isOnlyLoss ? [`${formatReplicaNames(alive)} remains?`] : [];
+  const survivors = isOnlyLoss ? [`${formatReplicaNames(liveReplicas)} remains?`] : [];
   return withClause(story, clause, [`${formatReplicaNames(lostReplicas)} ${isOrAre(lostReplicas)} down`, ...survivors]);
 }
 

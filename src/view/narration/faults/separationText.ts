@@ -3,10 +3,10 @@ import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, findReachableReplicas, hasElectionQuorum } from "../clusterHealth.ts";
 
 /** True if no message passes between `group` and the other live voters, in either direction. */
-function isIsolated({ alive, facts }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
+function isIsolated({ liveReplicas, facts }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
   const isBlocked = (source: ReplicaSummary, target: ReplicaSummary): boolean =>
-    facts.cuts.some(({ from, to }) => from === source.replicaId && to === target.replicaId);
-  return alive.every(
+    facts.disconnectedLinks.some(({ from, to }) => from === source.replicaId && to === target.replicaId);
+  return liveReplicas.every(
     (outsider) =>
       group.includes(outsider) || group.every((member) => isBlocked(member, outsider) && isBlocked(outsider, member)),
   );

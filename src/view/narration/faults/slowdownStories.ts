@@ -39,7 +39,7 @@ function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContex
   const links = [
     ...pairs.filter(([id, otherId]) => regionOf(id) === regionOf(otherId)),
     ...(hasController(cluster) && cluster.regions.length === 0 ? ids.map((id) => [id, CONTROLLER] as const) : []),
-    ...facts.clients.map(({ home, clientId }) => [home, clientId] as const),
+    ...facts.clients.map(({ homeReplica, clientId }) => [homeReplica, clientId] as const),
   ];
   const networkWithoutOverrides = { ...network, overrides: [] };
   return links.filter(
@@ -98,7 +98,7 @@ function explainWritesWithout({ config }: StoryContext, leader?: ReplicaSummary)
 /** The story when writes do not wait for the slow replicas, and some of those have a backlog. */
 function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: ReplicaSummary): Story | undefined {
   const { health, run } = context;
-  const backloggedReplicas = health.alive.filter((replica) => isSlow(replica) && hasBacklog(context, replica));
+  const backloggedReplicas = health.liveReplicas.filter((replica) => isSlow(replica) && hasBacklog(context, replica));
   const [first] = backloggedReplicas;
   if (first === undefined || (leader && isSlow(leader)) || !canWriteWithout(health, leader, isSlow)) return undefined;
   const isBacklogGrowing =
@@ -106,19 +106,19 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
     backloggedReplicas.every(
       ({ conditions, inboxDepth }) => inboxDepth > 0 && estimateSlowLoad(run, conditions.slowFactor) > 1,
     );
-  const backlog = `${nameSubject(backloggedReplicas)} ${isBacklogGrowing ? "falling behind" : "slow and behind"}.`;
+  const backlogText = `${nameSubject(backloggedReplicas)} ${isBacklogGrowing ? "falling behind" : "slow and behind"}.`;
   const cause = isBacklogGrowing
     ? `Messages arrive faster than ${backloggedReplicas.length === 1 ? "it" : "they"} can process them. `
     : "";
   const replicaName = nameOf(first.replicaId);
   const write = findBackloggedWrite(context, first);
   return {
-    about: first.replicaId,
-    backlog,
-    sentence: pickFittingHeadline(`${backlog} ${describeWritesWithout(context, backloggedReplicas)}`, backlog),
+    subjectId: first.replicaId,
+    backlogText,
+    sentence: pickFittingHeadline(`${backlogText} ${describeWritesWithout(context, backloggedReplicas)}`, backlogText),
     reason: `${cause}${explainWritesWithout(context, leader)}`,
     ...(write !== undefined && {
-      more: restore,
+      secondaryButton: restore,
       question: `What does a search on ${replicaName} return?`,
       step: createSearchButton(`Search on ${replicaName}`, first.replicaId, write),
     }),
@@ -129,7 +129,9 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
 function describeWaitingClients({ health, facts }: StoryContext, slow: readonly ReplicaSummary[]): string | undefined {
   if (rotatesAllRequests(health.config))
     return "Clients rotate over the replicas, so they may wait longer for some answers.";
-  const waitingClients = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
+  const waitingClients = facts.clients.filter(({ homeReplica }) =>
+    slow.some(({ replicaId }) => replicaId === homeReplica),
+  );
   if (waitingClients.length === 0) return undefined;
   return `${formatClientsByReplica(waitingClients, facts.clients)} may wait longer for an answer.`;
 }
@@ -167,7 +169,7 @@ const resetLink = (from: Address, to: Address): UserCommand => ({ kind: "setLink
 export function offerNormalSpeed(context: StoryContext): StoryButton | undefined {
   const [first, ...otherCommands] = [
     ...findSlowLinks(context).flatMap(([from, to]) => [resetLink(from, to), resetLink(to, from)]),
-    ...context.health.alive
+    ...context.health.liveReplicas
       .filter(isSlow)
       .map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),
   ];
@@ -178,7 +180,7 @@ export function offerNormalSpeed(context: StoryContext): StoryButton | undefined
 export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
   const step = offerNormalSpeed(context);
   if (step === undefined) return narrateRestoredSpeed(context);
-  const slow = context.health.alive.filter(isSlow);
+  const slow = context.health.liveReplicas.filter(isSlow);
   const links = findSlowLinks(context);
   const baseStory =
     narrateBacklog(context, step, leader) ??

@@ -2,9 +2,9 @@
 
 import { CONTROLLER, type ReplicaId, replicaIds } from "../../../base/ids.ts";
 import {
-  type SupposedChange,
-  supposeController,
-  supposeMetadata,
+  type HypotheticalChange,
+  predictController,
+  predictMetadata,
 } from "../../../model/protocol/controller/controllerPrediction.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
@@ -22,57 +22,57 @@ import type { StoryButton, StorySuggestion } from "../storyTypes.ts";
 interface Remedy {
   readonly step: StoryButton;
   /** The cluster's state after this action. */
-  readonly after: ClusterHealthInputs;
+  readonly stateAfter: ClusterHealthInputs;
 }
 
 /** Updates which replicas the controller reaches after a repair. */
-function reconnect(facts: ClusterHealthInputs, change: SupposedChange): ClusterHealthInputs {
-  const { controller, metadata, replicas, cuts } = facts;
+function reconnect(facts: ClusterHealthInputs, change: HypotheticalChange): ClusterHealthInputs {
+  const { controller, metadata, replicas, disconnectedLinks } = facts;
   const ids = listReplicaIds(replicas);
   if (metadata !== undefined)
-    return { ...facts, metadata: supposeMetadata(metadata, replicaIds(Math.max(...ids)), change) };
+    return { ...facts, metadata: predictMetadata(metadata, replicaIds(Math.max(...ids)), change) };
   if (controller === undefined) return facts;
-  const controllerAfter = supposeController(controller, replicaIds(Math.max(...ids)), change);
+  const controllerAfter = predictController(controller, replicaIds(Math.max(...ids)), change);
   if (controllerAfter.group !== undefined || controllerAfter.status !== "up")
     return { ...facts, controller: controllerAfter };
   return {
     ...facts,
-    controller: { ...controllerAfter, connected: ids.filter((id) => isConnected(cuts, id, CONTROLLER)) },
+    controller: { ...controllerAfter, connected: ids.filter((id) => isConnected(disconnectedLinks, id, CONTROLLER)) },
   };
 }
 
-function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] {
+function listRemedies({ facts, deadReplicas, liveReplicas }: ClusterHealth): readonly Remedy[] {
   const createRemedy = (step: StoryButton, replica: ReplicaSummary, change: Partial<ReplicaSummary>): Remedy => ({
     step,
-    after: reconnect(
+    stateAfter: reconnect(
       {
         ...facts,
         replicas: facts.replicas.map((candidate) => (candidate === replica ? { ...candidate, ...change } : candidate)),
       },
-      { started: replica.replicaId },
+      { restartedAddress: replica.replicaId },
     ),
   });
   const remediesForFault = (fault: "paused" | "refusesWrites", createButton: (id: ReplicaId) => StoryButton) =>
-    alive
+    liveReplicas
       .filter(({ conditions }) => conditions[fault])
       .map((replica) =>
         createRemedy(createButton(replica.replicaId), replica, {
           conditions: { ...replica.conditions, [fault]: false },
         }),
       );
-  const restarts = dead.map((replica) =>
+  const restarts = deadReplicas.map((replica) =>
     createRemedy(createRestartButton(replica.replicaId), replica, {
       alive: true,
       role: replica.role === "peer" ? "peer" : "follower",
     }),
   );
   const healRemedies =
-    facts.cuts.length === 0
+    facts.disconnectedLinks.length === 0
       ? []
-      : [{ step: createHealButton(), after: reconnect({ ...facts, cuts: [] }, { groups: [] }) }];
+      : [{ step: createHealButton(), stateAfter: reconnect({ ...facts, disconnectedLinks: [] }, { groups: [] }) }];
   const repairs = facts.controller === undefined ? [] : listControllerRepairs(facts.controller);
   return [
-    ...repairs.map(({ step, ...change }) => ({ step, after: reconnect(facts, change) })),
+    ...repairs.map(({ step, ...change }) => ({ step, stateAfter: reconnect(facts, change) })),
     ...healRemedies,
     ...restarts,
     ...remediesForFault("paused", createResumeButton),
@@ -88,6 +88,7 @@ export function suggestFix(
   isFixed: (healthAfter: ClusterHealth) => boolean,
 ): StorySuggestion | undefined {
   const remedies = listRemedies(health);
-  const bestRemedy = remedies.find(({ after }) => isFixed(assessClusterHealth(after, health.config))) ?? remedies[0];
+  const bestRemedy =
+    remedies.find(({ stateAfter }) => isFixed(assessClusterHealth(stateAfter, health.config))) ?? remedies[0];
   return bestRemedy && { question: "How can writes resume?", step: bestRemedy.step };
 }

@@ -45,7 +45,7 @@ import { suggestFix } from "./suggestFix.ts";
 
 interface UnavailableReplicas {
   readonly dead: readonly ReplicaSummary[];
-  readonly cutOff: readonly ReplicaSummary[];
+  readonly isolated: readonly ReplicaSummary[];
   readonly paused: readonly ReplicaSummary[];
   readonly refusing: readonly ReplicaSummary[];
   readonly damaged: readonly ReplicaSummary[];
@@ -56,11 +56,11 @@ export function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary):
   const reachableFollowers = findReachableReplicas(health, leader).filter((replica) => replica !== leader);
   const responsiveReplicas = reachableFollowers.filter(isResponsive);
   return {
-    dead: health.dead,
-    cutOff: findUnreachableReplicas(health, leader),
+    dead: health.deadReplicas,
+    isolated: findUnreachableReplicas(health, leader),
     paused: reachableFollowers.filter((replica) => !isResponsive(replica)),
     refusing: responsiveReplicas.filter(({ conditions }) => conditions.refusesWrites),
-    damaged: responsiveReplicas.filter(({ quarantined, conditions }) => quarantined && !conditions.refusesWrites),
+    damaged: responsiveReplicas.filter(({ isQuarantined, conditions }) => isQuarantined && !conditions.refusesWrites),
   };
 }
 
@@ -68,7 +68,7 @@ export function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary):
 function describeUnavailable(health: ClusterHealth, unavailable: UnavailableReplicas): string | undefined {
   const stateTexts = describeReplicaStates(
     [unavailable.dead, "down"],
-    [unavailable.cutOff, describeSeparation(health, unavailable.cutOff)],
+    [unavailable.isolated, describeSeparation(health, unavailable.isolated)],
     [unavailable.paused, "paused"],
     [unavailable.damaged, "corrupted"],
   );
@@ -82,7 +82,7 @@ function describeUnavailable(health: ClusterHealth, unavailable: UnavailableRepl
 function explainWriteAvailability({ health, facts }: StoryContext, leader: ReplicaSummary): string {
   const leaderName = nameOf(leader.replicaId);
   const disconnectedClients = facts.clients.filter(
-    ({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId),
+    ({ clientId }) => !isConnected(facts.disconnectedLinks, clientId, leader.replicaId),
   );
   if (disconnectedClients.length > 0) {
     return `${formatClientsByReplica(disconnectedClients, facts.clients)} cannot reach ${leaderName} and must wait.`;
@@ -97,60 +97,64 @@ function explainWriteAvailability({ health, facts }: StoryContext, leader: Repli
 
 export function suggestForUnavailable(
   context: StoryContext,
-  { dead, cutOff, paused, refusing }: UnavailableReplicas,
+  { dead, isolated, paused, refusing }: UnavailableReplicas,
 ): StorySuggestion {
-  const [first] = [...dead, ...cutOff, ...paused, ...refusing];
+  const [first] = [...dead, ...isolated, ...paused, ...refusing];
   if (first === undefined) return { note: "The leader is sending the data again to repair the corruption." };
   const subjectId = first.replicaId;
   return refusing.includes(first)
     ? {
-        about: subjectId,
+        subjectId,
         question: `What is ${nameOf(subjectId)} missing by now?`,
         step: createAcceptWritesButton(subjectId),
       }
-    : suggestRecovery(context, first, cutOff.includes(first));
+    : suggestRecovery(context, first, isolated.includes(first));
 }
 
 /** The story for a clean failover: the previous leader crashed, no replica has failed since, and nothing was lost. */
 function narrateFailover(
-  { health: { dead, majority }, facts, losses, past, config }: StoryContext,
+  { health: { deadReplicas, majority }, facts, losses, history, config }: StoryContext,
   leader: ReplicaSummary,
 ): Story | undefined {
   const formerLeadership = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
-  const formerLeader = dead.find(
+  const formerLeader = deadReplicas.find(
     (replica) =>
       replica.role === "leader" &&
       replica.replicaId === formerLeadership?.replicaId &&
       replica.term === formerLeadership.term,
   );
   if (formerLeadership === undefined || formerLeader === undefined || losses.total > 0) return undefined;
-  const electionWin = findElectionWin(past, leader.replicaId);
-  if (past.done.some(({ command, event }) => disablesReplica(command) && event.sequence > (electionWin?.sequence ?? 0)))
+  const electionWin = findElectionWin(history, leader.replicaId);
+  if (
+    history.executedCommands.some(
+      ({ command, event }) => disablesReplica(command) && event.sequence > (electionWin?.sequence ?? 0),
+    )
+  )
     return undefined;
   // The settings and the number of voters may have changed since it died.
-  const { needed = majority } = formerLeadership;
-  const [areOrWere, haveOrHad] = needed === replicasToAcknowledge(config) ? ["are", "have"] : ["were", "had"];
+  const { requiredAcks = majority } = formerLeadership;
+  const [areOrWere, haveOrHad] = requiredAcks === replicasToAcknowledge(config) ? ["are", "have"] : ["were", "had"];
   return {
     sentence: `${nameOf(leader.replicaId)} is the new leader. Nothing was lost.`,
-    explains: "strayRequests",
-    readsLogs: true,
+    explainedFailures: "strayRequests",
+    showsLogTerms: true,
     ...(electionWin === undefined
       ? {}
-      : { more: createExplainButton(`Why ${nameOf(leader.replicaId)}?`, electionWin) }),
+      : { secondaryButton: createExplainButton(`Why ${nameOf(leader.replicaId)}?`, electionWin) }),
     reason:
-      needed >= majority || (facts.group !== undefined && needed > 1)
-        ? `Writes ${areOrWere} acknowledged (confirmed to the client) only once ${formatReplicaCount(needed)} ${haveOrHad} them.`
-        : `That was luck: ${nameOf(formerLeader.replicaId)} acknowledged writes before ${needed === 1 ? "any follower" : "a majority"} had them.`,
+      requiredAcks >= majority || (facts.membership !== undefined && requiredAcks > 1)
+        ? `Writes ${areOrWere} acknowledged (confirmed to the client) only once ${formatReplicaCount(requiredAcks)} ${haveOrHad} them.`
+        : `That was luck: ${nameOf(formerLeader.replicaId)} acknowledged writes before ${requiredAcks === 1 ? "any follower" : "a majority"} had them.`,
   };
 }
 
 /** True if the UI can show one more replica and a majority is available to approve it. */
 function canReplace({ facts, health }: StoryContext): boolean {
-  const { alive, rules, total } = health;
+  const { liveReplicas, rules, total } = health;
   return (
-    meetsQuorum(rules.membershipQuorum(), listReplicaIds(alive)) &&
+    meetsQuorum(rules.membershipQuorum(), listReplicaIds(liveReplicas)) &&
     total < MAX_INTERFACE_REPLICAS &&
-    (facts.group?.orders.length ?? 0) === 0
+    (facts.membership?.requests.length ?? 0) === 0
   );
 }
 
@@ -169,7 +173,7 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   );
   if (!canAcknowledgeWrites(health, leader)) {
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: pickFittingHeadline(
         `Writes have stopped: ${unavailableText}.`,
         "Writes have stopped: too few replicas are available.",
@@ -180,7 +184,7 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
       ),
     };
   }
-  const [first] = unavailable.cutOff;
+  const [first] = unavailable.isolated;
   const staleAnswerStory = first === undefined ? undefined : narrateStaleAnswer(context, first);
   if (staleAnswerStory !== undefined) return staleAnswerStory;
   const failoverStory = narrateFailover(context, leader);
@@ -188,35 +192,37 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   const effect = describeWrites(context, leader);
   const headline = pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect);
   const baseStory: Story = failoverStory ?? {
-    explains: isLeaderReachable ? "someFailures" : "writeOutage",
+    explainedFailures: isLeaderReachable ? "someFailures" : "writeOutage",
     sentence: headline,
     reason: explainWriteAvailability(context, leader),
   };
   const [deadReplica] = unavailable.dead;
   // The guided tour suggests restarting the crashed leader until the user has tried that.
   const isGuided =
-    failoverStory !== undefined && !hasExecuted(context.past, ({ kind }) => kind === "restart") && !context.facts.group;
+    failoverStory !== undefined &&
+    !hasExecuted(context.history, ({ kind }) => kind === "restart") &&
+    !context.facts.membership;
   if (deadReplica === undefined || unavailableCount > unavailable.dead.length || !canReplace(context))
     return { ...baseStory, ...suggestForUnavailable(context, unavailable) };
   const { replicaId: subjectId } = deadReplica;
-  const isLast = health.alive.length === countRequiredAcks(health, leader) && health.alive.length > 1;
+  const isLast = health.liveReplicas.length === countRequiredAcks(health, leader) && health.liveReplicas.length > 1;
   if (isGuided) {
     const note = isLast ? "One more failure would stop writes." : `${nameOf(subjectId)} may never come back.`;
     return {
       ...baseStory,
       ...suggestForUnavailable(context, unavailable),
       note,
-      otherStep: createReplaceButton(subjectId),
+      alternativeButton: createReplaceButton(subjectId),
     };
   }
-  const lastFailureWarning = `${formatReplicaNames(health.alive)} remain. One more failure would stop writes.`;
+  const lastFailureWarning = `${formatReplicaNames(health.liveReplicas)} remain. One more failure would stop writes.`;
   return {
     ...baseStory,
     ...(isLast && effect === WRITES_CONTINUE && failoverStory === undefined
       ? { sentence: pickFittingHeadline(lastFailureWarning, headline) }
       : {}),
-    more: createRestartButton(subjectId),
-    about: subjectId,
+    secondaryButton: createRestartButton(subjectId),
+    subjectId,
     question: `What if ${nameOf(subjectId)} never comes back?`,
     step: createReplaceButton(subjectId),
   };

@@ -85,7 +85,7 @@ export function describeHolders({ copies }: FollowedItem, { holders }: ItemWrite
   return holders.length === copies.length ? "Every replica has it." : `The write is only on ${nameReplicas(holders)}.`;
 }
 
-export function describeSkipped(client: string, kind: "read" | "write"): Story {
+export function narrateSkippedOperation(client: string, kind: "read" | "write"): Story {
   return createCaption(`${client} did not send the ${kind}.`, "It had too many requests open.");
 }
 
@@ -98,7 +98,7 @@ export function describeReadSource({ isCoordinated }: ItemRead, replica: string)
 export function narrateRead(operation: ItemRead): Story {
   const { clientId, replicaId, outcome, versions, missed, repaired = [] } = operation;
   const client = shownName(clientId);
-  if (outcome === "skipped") return describeSkipped(client, "read");
+  if (outcome === "skipped") return narrateSkippedOperation(client, "read");
   if (outcome !== "answered" || replicaId === undefined)
     return createCaption(`${client} got no answer to its read.`, "It has stopped waiting.");
   const readText = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, shownName(replicaId))}`;

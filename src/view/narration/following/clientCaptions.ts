@@ -6,11 +6,11 @@ import {
   type CaptionContext,
   createCaption,
   describeHolders,
-  describeSkipped,
   findReplica,
   findWrite,
   nameReceivers,
   narrateRead,
+  narrateSkippedOperation,
 } from "./captionPhrases.ts";
 import { nameVersion } from "./versionText.ts";
 
@@ -89,6 +89,6 @@ export function narrateClientStep(context: CaptionContext, step: ClientStep): St
     case "failed":
       return createCaption(`${client} gives up on ${value}.`, describeRefusal(received), "No replica took the write.");
     case "skipped":
-      return describeSkipped(client, "write");
+      return narrateSkippedOperation(client, "write");
   }
 }

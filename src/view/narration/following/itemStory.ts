@@ -37,17 +37,17 @@ function narrateOrphanedCopies(item: FollowedItem): Story | undefined {
 }
 
 /** True if Next step has found nothing from here. */
-export function hasNoNextStep({ followed }: ViewState): boolean {
-  return followed?.isAtEnd === true;
+export function hasNoNextStep({ followedItem }: ViewState): boolean {
+  return followedItem?.isAtEnd === true;
 }
 
 /** Undefined if the cluster's own story should be shown. */
 export function selectItemStory(state: ViewState): Story | undefined {
-  const { config, failure, replicas, playing } = state;
+  const { config, failure, replicas, isPlaying } = state;
   const item = selectShownItem(state);
   if (item === undefined || config === undefined || failure !== undefined) return undefined;
   const context: CaptionContext = { item, replicas, health: assessClusterHealth(state, config.cluster) };
-  const step = item.isAtStep && !playing && !hasNoNextStep(state) ? item.step : undefined;
+  const step = item.isAtStep && !isPlaying && !hasNoNextStep(state) ? item.step : undefined;
   if (step?.kind === "replica") return narrateReplicaStep(context, step);
   if (step?.kind === "client")
     return (step.operation.outcome === "acknowledged" && narrateConflict(context)) || narrateClientStep(context, step);
@@ -66,10 +66,10 @@ export function selectItemSuggestion(state: ViewState): StorySuggestion | undefi
   const item = selectShownItem(state);
   if (item === undefined) return undefined;
   const [drop, ...drops] = listOrphanedCopies(item).map(
-    ({ flight }) => ({ kind: "message", flight, action: { kind: "drop" } }) as const,
+    ({ messageId }) => ({ kind: "message", flight: messageId, action: { kind: "drop" } }) as const,
   );
   if (drop !== undefined)
-    return state.playing
+    return state.isPlaying
       ? undefined
       : { question: "What if they are lost?", step: createCommandButton("Drop the copies", drop, ...drops) };
   const write = listWrites(item).findLast(({ isBackground }) => !isBackground);
@@ -79,7 +79,7 @@ export function selectItemSuggestion(state: ViewState): StorySuggestion | undefi
   if (isAcknowledging && write?.holders.length === 1 && item.copies.length > 1)
     return { question: "What if it crashes now?", step: createKillButton(last.replicaId) };
   if (write === undefined || write.fate === "waiting") return undefined;
-  const hasDisconnectedLinks = state.cuts.length > 0;
+  const hasDisconnectedLinks = state.disconnectedLinks.length > 0;
   if (hasDisconnectedLinks && item.conflict.length > 0)
     return { question: "Which one survives?", step: createHealButton() };
   const isAtRisk = write.fate === "atRisk";

@@ -56,8 +56,8 @@ const narrateRollback: Narrator = ({ context, name, rolledBack }) => {
   );
 };
 
-const narrateElection: Narrator = ({ context, name, becameLeader, replicaId }) => {
-  if (!becameLeader) return undefined;
+const narrateElection: Narrator = ({ context, name, hasBecomeLeader, replicaId }) => {
+  if (!hasBecomeLeader) return undefined;
   const write = listWrites(context.item).findLast(({ holders }) => holders.length > 0);
   const rule = "The followers must match the new leader's log.";
   if (write === undefined) return createCaption(`${name} becomes the leader.`, rule);

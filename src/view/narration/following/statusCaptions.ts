@@ -32,7 +32,10 @@ function describeUnreachable(
   const describeReplicaProblem = ({ alive, conditions, replicaId }: ReplicaSummary): string | undefined => {
     if (!alive) return "down";
     if (conditions.paused) return "paused";
-    if (sources.length > 0 && sources.every((source) => !isConnected(health.facts.cuts, source, replicaId)))
+    if (
+      sources.length > 0 &&
+      sources.every((source) => !isConnected(health.facts.disconnectedLinks, source, replicaId))
+    )
       return `cut off from ${nameReplicas(sources)}`;
     return conditions.refusesWrites ? "refusing writes" : undefined;
   };

@@ -19,7 +19,7 @@ export interface GuaranteeSummary {
   readonly note: string;
   readonly sentence: string;
   /** A shorter sentence for phones. */
-  readonly short: string;
+  readonly shortText: string;
 }
 
 const VIOLATION_TEXT: Readonly<Record<VerdictName, string>> = {
@@ -45,8 +45,8 @@ const VIOLATION_TEXT: Readonly<Record<VerdictName, string>> = {
 };
 
 /** Returns the statement of a guarantee and the text for its violation. */
-export function describeGuarantee(name: VerdictName): { readonly promise: string; readonly broken: string } {
-  return { promise: GUARANTEE_DESCRIPTIONS[name], broken: VIOLATION_TEXT[name] };
+export function describeGuarantee(name: VerdictName): { readonly guarantee: string; readonly violation: string } {
+  return { guarantee: GUARANTEE_DESCRIPTIONS[name], violation: VIOLATION_TEXT[name] };
 }
 
 interface Losses {
@@ -59,7 +59,7 @@ function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state
     state,
     note,
     sentence: `${plural(total, "acknowledged write")} ${fate}`,
-    short: `${formatCount(total)} ${fate}`,
+    shortText: `${formatCount(total)} ${fate}`,
   };
 }
 
@@ -68,9 +68,9 @@ function brokenVerdict(brokenGuarantee: Verdict, losses: Losses): GuaranteeSumma
   if (brokenGuarantee.name === "AcknowledgedWritesKept")
     return losses.fate === "lost"
       ? summarizeLosses(losses, "broken", "")
-      : { ...summarizeLosses({ ...losses, fate: "will be lost" }, "broken", ""), short: "Violation" };
+      : { ...summarizeLosses({ ...losses, fate: "will be lost" }, "broken", ""), shortText: "Violation" };
   const sentence = VIOLATION_TEXT[brokenGuarantee.name];
-  return { state: "broken", note: "", sentence, short: "Violation" };
+  return { state: "broken", note: "", sentence, shortText: "Violation" };
 }
 
 /** Matches reasons that name a setting, which follow the word "by"; all others follow "because". */
@@ -119,7 +119,7 @@ function summarizeAnomalies({ name, count, withdrawnBy }: Verdict, otherCount: n
     state: "counted",
     note: explainNotGuaranteed(withdrawnBy || "the earlier settings"),
     sentence: `${VIOLATION_TEXT[name]}${countSuffix}${othersSuffix}`,
-    short: plural(otherCount + 1, "anomaly", "anomalies"),
+    shortText: plural(otherCount + 1, "anomaly", "anomalies"),
   };
 }
 
@@ -138,9 +138,9 @@ export function summarizeGuarantees(
   const discardedCount = facts.counters?.writesDiscarded;
   if (discardedCount !== undefined) {
     const sentence = `${plural(discardedCount, "write")} discarded by a restore`;
-    return { state: "counted", note: "", sentence, short: `${formatCount(discardedCount)} discarded` };
+    return { state: "counted", note: "", sentence, shortText: `${formatCount(discardedCount)} discarded` };
   }
   const [first, ...otherVerdicts] = facts.verdicts.filter((verdict) => verdict.count > 0);
   if (first !== undefined) return summarizeAnomalies(first, otherVerdicts.length);
-  return { state: "intact", note: "", sentence: "No acknowledged write lost", short: "Nothing lost" };
+  return { state: "intact", note: "", sentence: "No acknowledged write lost", shortText: "Nothing lost" };
 }

@@ -14,13 +14,13 @@ export interface RunVerdict {
   readonly state: GuaranteeSummary["state"] | "failed" | "conflict";
   readonly label: string;
   /** Replaces `label` in a narrow toolbar. */
-  readonly short: string;
+  readonly shortText: string;
   /** The verdict for screen readers, which also says why no guarantee applied. */
   readonly description: string;
 }
 
 function createVerdict(state: RunVerdict["state"], label: string, shortText: string): RunVerdict {
-  return { state, label, short: shortText, description: label };
+  return { state, label, shortText, description: label };
 }
 
 function judgeRequests(failed: FailedRequests, { stale, wrong }: WrongResultCounts): RunVerdict | undefined {
@@ -49,8 +49,8 @@ function judgePreview(view: ViewState): RunVerdict | undefined {
 /** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
 function judgeRun(view: ViewState): RunVerdict {
   const losses = selectLossFigures(view);
-  const { state, note, sentence, short } = summarizeGuarantees(view, losses);
-  const verdict = { state, label: sentence, short, description: note === "" ? sentence : `${note}: ${sentence}` };
+  const { state, note, sentence, shortText } = summarizeGuarantees(view, losses);
+  const verdict = { state, label: sentence, shortText, description: note === "" ? sentence : `${note}: ${sentence}` };
   if (state === "broken") return verdict;
   const failed = countDrillFailures(view) ?? countFailedRequests(view);
   const failedSuffix = failed.writes > 0 ? `, ${formatCount(failed.writes)} failed` : "";
@@ -63,7 +63,7 @@ function judgeRun(view: ViewState): RunVerdict {
   if (view.stranded !== undefined || view.shownStory?.warnsOfLoss)
     return createVerdict("atRisk", atRiskText, `${formatCount(losses.atRisk)} at risk`);
   // Frames report only the followed item's conflict, so the verdict gives no count.
-  if (view.followed !== undefined && view.followed.conflict.length > 0)
+  if (view.followedItem !== undefined && view.followedItem.conflict.length > 0)
     return createVerdict("conflict", `conflicting writes${failedSuffix}`, "conflict");
   const { writesRecovered: recoveredCount, writesDiscarded } = view.counters ?? {};
   if (writesDiscarded !== undefined) return verdict;
@@ -88,7 +88,7 @@ function judgeRun(view: ViewState): RunVerdict {
 
 export function selectVerdict(view: ViewState): RunVerdict {
   const verdict = judgeRun(view);
-  const shards = view.allShards?.worst ?? [];
+  const shards = view.allShards?.worstShards ?? [];
   if (shards.length === 0 || verdict.state === "failed" || verdict.state === "conflict") return verdict;
   const shardsText =
     shards.length > 2 ? `${shards.length} shards` : `${shards.length === 1 ? "shard" : "shards"} ${formatList(shards)}`;

@@ -7,7 +7,7 @@ import { forwardsSearches, metadataOf } from "../../../model/protocol/config/eff
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { partsOfRequest } from "../../../model/protocol/replication/log.ts";
 import type { Field, MessageContext, MessageKinds } from "./messageKind.ts";
-import { showRole } from "./raftMessages.ts";
+import { roleField } from "./raftMessages.ts";
 import { formatMembers, formatPosition, formatRecord, VERSION_COLUMNS } from "./recordText.ts";
 
 const ANSWERS: Readonly<Record<ClientAnswer["kind"], readonly [label: string, meaning: string]>> = {
@@ -41,7 +41,7 @@ const READ_RULES: Readonly<Record<ReadPolicy, (cluster: ClusterConfig) => string
 function leaderFields(context: MessageContext): readonly Field[] {
   const status = context.replica?.status;
   if (status === undefined || !hasLeader(context.cluster)) return [];
-  return [showRole(context), ["leader", undefined, formatMembers(status.leaderId)]];
+  return [roleField(context), ["leader", undefined, formatMembers(status.leaderId)]];
 }
 
 function subjectField({ carried, k }: MessageContext): Field {
@@ -105,7 +105,7 @@ export const CLIENT_MESSAGES: MessageKinds<
       ["leader", leader && formatMembers(leader), leader && formatMembers(client?.believedLeader)],
     ],
     rule: ({ answer }) => [ANSWERS[answer][1]],
-    carries: ["Items", VERSION_COLUMNS],
+    recordTable: ["Items", VERSION_COLUMNS],
   },
   leaderQuestion: {
     name: () => "Leader probe",
@@ -150,7 +150,7 @@ export const CLIENT_MESSAGES: MessageKinds<
         ? "It then needs one from a replica that has applied the last entry in any of their logs."
         : "It takes the newest, without waiting for entries that are not applied yet (that rule is off).",
     ],
-    carries: ["Items", VERSION_COLUMNS],
+    recordTable: ["Items", VERSION_COLUMNS],
   },
   readWait: {
     name: () => "Read wait",
@@ -163,6 +163,6 @@ export const CLIENT_MESSAGES: MessageKinds<
     label: () => "my answer",
     fields: ({ readId }, context) => [["read", readId], compareApplied(context)],
     rule: () => ["The coordinator passes the first such answer on to the client."],
-    carries: ["Items", VERSION_COLUMNS],
+    recordTable: ["Items", VERSION_COLUMNS],
   },
 };

@@ -42,7 +42,7 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
         leaderlessConfigOf(cluster).dropsLateWrites &&
         "It discards a write that has waited in its queue for longer than the coordinator waits.",
     ],
-    carries: ["Versions", VERSION_COLUMNS],
+    recordTable: ["Versions", VERSION_COLUMNS],
   },
   stored: {
     name: () => "Store reply",
@@ -62,7 +62,7 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
         ? "The sender is copying one range of the data. A replica answers with its versions where their hashes differ."
         : "A replica names its versions, and adds the contents of those that are newer than the sender’s.",
     ],
-    carries: ["The sender’s versions", VERSION_COLUMNS],
+    recordTable: ["The sender’s versions", VERSION_COLUMNS],
   },
   heldVersions: {
     name: () => "Version reply",
@@ -76,7 +76,7 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
       "For a client’s request, the coordinator takes the newest versions from a read quorum (R).",
       READ_REPAIRS[leaderlessConfigOf(cluster).readRepair],
     ],
-    carries: ["Versions", VERSION_COLUMNS],
+    recordTable: ["Versions", VERSION_COLUMNS],
   },
   askNearest: {
     name: () => "Replica search",
@@ -98,7 +98,7 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
         : "The coordinator merges the results of a read quorum (R).",
       leaderlessConfigOf(cluster).confirmNeighbours && "It then checks that their versions are current.",
     ],
-    carries: ["Results", VERSION_COLUMNS],
+    recordTable: ["Results", VERSION_COLUMNS],
   },
   compareTrees: {
     name: () => "Merkle tree",
@@ -119,7 +119,7 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
       "A replica sends the versions that the other replica needs, and asks for those that it needs itself.",
       Boolean(leaderlessConfigOf(cluster).repairDelay) && "It holds back recent writes.",
     ],
-    carries: ["Versions", VERSION_COLUMNS],
+    recordTable: ["Versions", VERSION_COLUMNS],
   },
   sendVersions: {
     name: () => "Repair request",
@@ -129,6 +129,6 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
       "A replica sends its versions of these items.",
       Boolean(leaderlessConfigOf(cluster).repairDelay) && "It holds back recent writes.",
     ],
-    carries: ["Items", ["Content"]],
+    recordTable: ["Items", ["Content"]],
   },
 };

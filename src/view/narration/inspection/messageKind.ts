@@ -22,7 +22,7 @@ interface MessageKind<Summary> {
   /** What any receiver does under the run's options, but never what this receiver will decide. */
   readonly rule: (message: Summary, context: MessageContext) => readonly (string | false | undefined)[];
   /** The title and columns of the records that the message carries. */
-  readonly carries?: readonly [string, RecordColumns];
+  readonly recordTable?: readonly [string, RecordColumns];
 }
 
 export type MessageKinds<Kinds extends Message["kind"]> = { readonly [Kind in Kinds]: MessageKind<SummaryOf<Kind>> };

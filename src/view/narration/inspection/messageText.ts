@@ -2,7 +2,7 @@
 import { capitalize } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import { isReplica } from "../../../base/ids.ts";
-import { between, micros } from "../../../base/units.ts";
+import { micros, timeBetween } from "../../../base/units.ts";
 import type { Inspection, MessageIdentity } from "../../../model/protocol/inspection/inspection.ts";
 import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
@@ -13,7 +13,7 @@ import { CONTROLLER_MESSAGES } from "./controllerMessages.ts";
 import { LEADERLESS_MESSAGES } from "./leaderlessMessages.ts";
 import type { MessageContext, MessageKinds, SummaryOf } from "./messageKind.ts";
 import { RAFT_MESSAGES } from "./raftMessages.ts";
-import { type FactTable, formatInstant, tabulateRecords } from "./recordText.ts";
+import { formatInstant, type TextTable, tabulateRecords } from "./recordText.ts";
 
 export const MESSAGE_KINDS: MessageKinds<Message["kind"]> = {
   ...RAFT_MESSAGES,
@@ -28,9 +28,9 @@ const MIN_SHOWN_DURATION = micros(50);
 export interface MessageText {
   readonly title: string;
   readonly status: string;
-  readonly fields?: FactTable;
+  readonly fields?: TextTable;
   readonly rule?: string;
-  readonly carried?: FactTable | undefined;
+  readonly recordTable?: TextTable | undefined;
 }
 
 function labelKind<Kind extends Message["kind"]>(kind: Kind, summary: SummaryOf<Kind>): string {
@@ -41,15 +41,15 @@ export function labelMessage(summary: MessageSummary): string {
   return labelKind(summary.kind, summary);
 }
 
-function describeDelivery({ sentAt }: MessageIdentity, { fate, at }: Inspection): string {
-  if (fate === undefined || fate.kind === "absent") return "It was not sent in this version of the run.";
-  if (fate.kind === "unsent") return "It has not been sent yet.";
-  if (fate.kind === "arrived") return `It arrived at ${formatInstant(fate.at)}.`;
-  if (fate.kind === "lost") return `It was lost at ${formatInstant(fate.at)}.`;
-  const age = between(sentAt, at);
+function describeDelivery({ sentAt }: MessageIdentity, { outcome, at }: Inspection): string {
+  if (outcome === undefined || outcome.kind === "absent") return "It was not sent in this version of the run.";
+  if (outcome.kind === "unsent") return "It has not been sent yet.";
+  if (outcome.kind === "arrived") return `It arrived at ${formatInstant(outcome.at)}.`;
+  if (outcome.kind === "lost") return `It was lost at ${formatInstant(outcome.at)}.`;
+  const age = timeBetween(sentAt, at);
   const sentText = age < MIN_SHOWN_DURATION ? "Just sent." : `Sent ${formatDuration(age)} ago.`;
-  if (fate.kind === "doomed") return `${sentText} It will be lost on the way.`;
-  const remainingTime = between(at, fate.at);
+  if (outcome.kind === "doomed") return `${sentText} It will be lost on the way.`;
+  const remainingTime = timeBetween(at, outcome.at);
   return `${sentText} ${remainingTime < MIN_SHOWN_DURATION ? "It is about to arrive" : `It arrives in ${formatDuration(remainingTime)}`}.`;
 }
 
@@ -58,7 +58,9 @@ function describeReceiver({ address, process, replica }: Inspection): string | u
   const name = isReplica(address) ? shownName(address) : capitalize(formatAddress(address));
   if (process === "down") return `${name} is down, and handles no messages until it restarts.`;
   if (process === "paused") return `${name} is paused, so messages wait until it resumes.`;
-  return replica?.status?.quarantined ? `${name} has a damaged log, so it neither votes nor serves reads.` : undefined;
+  return replica?.status?.isQuarantined
+    ? `${name} has a damaged log, so it neither votes nor serves reads.`
+    : undefined;
 }
 
 function describeKind<Kind extends Message["kind"]>(
@@ -66,7 +68,7 @@ function describeKind<Kind extends Message["kind"]>(
   summary: SummaryOf<Kind>,
   context: MessageContext,
 ): Omit<MessageText, "status"> {
-  const { name, fields, rule, carries } = MESSAGE_KINDS[kind];
+  const { name, fields, rule, recordTable } = MESSAGE_KINDS[kind];
   const { address, process, carried } = context;
   const rows = fields(summary, context).filter(
     ([, sentValue, ownValue]) => sentValue !== undefined || ownValue !== undefined,
@@ -77,7 +79,7 @@ function describeKind<Kind extends Message["kind"]>(
     title: name(summary),
     fields: { title: "Fields", columns, rows },
     rule: [describeReceiver(context), ...rule(summary, context)].filter(Boolean).join(" "),
-    carried: carries && carried?.total ? tabulateRecords(...carries, carried) : undefined,
+    recordTable: recordTable && carried?.total ? tabulateRecords(...recordTable, carried) : undefined,
   };
 }
 

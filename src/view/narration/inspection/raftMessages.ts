@@ -20,7 +20,7 @@ function compareTerms(term: number, { replica }: MessageContext): Field {
   return ["term", term, replica?.currentTerm];
 }
 
-export function showRole({ replica }: MessageContext): Field {
+export function roleField({ replica }: MessageContext): Field {
   return ["role", undefined, formatRole(replica?.status)];
 }
 
@@ -81,7 +81,7 @@ export const RAFT_MESSAGES: MessageKinds<
         compareTerms(term, context),
         ["voteGranted", granted],
         ["reason", refusal && REFUSALS[refusal]],
-        showRole(context),
+        roleField(context),
         ["votes", undefined, role === "candidate" || role === "preCandidate" ? formatMembers(...votes) : undefined],
       ];
     },
@@ -95,7 +95,7 @@ export const RAFT_MESSAGES: MessageKinds<
   timeoutNow: {
     name: () => "TimeoutNow",
     label: () => "take over",
-    fields: ({ term }, context) => [compareTerms(term, context), showRole(context)],
+    fields: ({ term }, context) => [compareTerms(term, context), roleField(context)],
     rule: () => [
       "Unless the term is older than its own, a voting follower starts an election at once, without a pre-vote.",
     ],
@@ -129,7 +129,7 @@ export const RAFT_MESSAGES: MessageKinds<
         context.replica?.status?.conditions.refusesWrites &&
         "A replica that rejects writes ignores all entries.",
     ],
-    carries: ["Entries", ENTRY_COLUMNS],
+    recordTable: ["Entries", ENTRY_COLUMNS],
   },
   appendReply: {
     name: () => "AppendEntries reply",
@@ -171,7 +171,7 @@ export const RAFT_MESSAGES: MessageKinds<
       "A follower that needs the snapshot collects its chunks, and replaces its data once it has them all.",
       describeTermCheck(context),
     ],
-    carries: ["Items", VERSION_COLUMNS],
+    recordTable: ["Items", VERSION_COLUMNS],
   },
   snapshotReply: {
     name: () => "InstallSnapshot reply",

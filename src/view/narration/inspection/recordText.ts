@@ -13,7 +13,7 @@ const MAX_NAME_LENGTH = 24;
 export type Cell = string | number | boolean | undefined;
 
 /** The first cell of each row names the row. */
-export interface FactTable {
+export interface TextTable {
   readonly title: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
@@ -57,7 +57,7 @@ export type RecordColumns = readonly (keyof typeof RECORD_COLUMNS)[];
 export const ENTRY_COLUMNS: RecordColumns = ["Index", "Term", "Content"];
 export const VERSION_COLUMNS: RecordColumns = ["Version", "Content"];
 
-export function tabulateRecords(name: string, columns: RecordColumns, { records, total }: RecordList): FactTable {
+export function tabulateRecords(name: string, columns: RecordColumns, { records, total }: RecordList): TextTable {
   return {
     title: records.length < total ? `${name} (${records.length} of ${formatCount(total)})` : name,
     columns,

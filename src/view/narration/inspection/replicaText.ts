@@ -1,7 +1,7 @@
 /** Describes a replica's state, under the names of the Raft paper where it has them. */
 import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
-import { between, type Micros, NEVER } from "../../../base/units.ts";
+import { type Micros, NEVER, timeBetween } from "../../../base/units.ts";
 import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { InspectedReplica, Inspection } from "../../../model/protocol/inspection/inspection.ts";
 import type { ReplicaStatus, Role } from "../../../model/protocol/replication/step.ts";
@@ -10,8 +10,8 @@ import { findNextIndex } from "../../store/replication/nextIndex.ts";
 import {
   type Cell,
   ENTRY_COLUMNS,
-  type FactTable,
   formatMembers,
+  type TextTable,
   tabulateRecords,
   VERSION_COLUMNS,
 } from "./recordText.ts";
@@ -22,7 +22,7 @@ export interface ReplicaText {
   readonly title: string;
   readonly status: string;
   readonly facts: readonly NamedValue[];
-  readonly tables: readonly FactTable[];
+  readonly tables: readonly TextTable[];
 }
 
 const ROLES: Readonly<Record<Role, string>> = {
@@ -38,7 +38,7 @@ export function formatRole(status: ReplicaStatus | undefined): string | undefine
 }
 
 function formatDeadline(deadline: Micros, now: Micros): string {
-  return deadline > now ? `in ${formatDuration(between(now, deadline))}` : "now";
+  return deadline > now ? `in ${formatDuration(timeBetween(now, deadline))}` : "now";
 }
 
 function describeProcess(
@@ -70,7 +70,7 @@ function listLogFacts(replica: InspectedReplica, { cluster, at }: Inspection): r
   ];
 }
 
-function listLogTables({ status, stored, queue }: InspectedReplica): readonly FactTable[] {
+function listLogTables({ status, stored, queue }: InspectedReplica): readonly TextTable[] {
   const log = tabulateRecords("Last log entries", ENTRY_COLUMNS, stored);
   if (status?.role !== "leader")
     return [log, tabulateRecords("Queue: entries that it has not confirmed", ENTRY_COLUMNS, queue)];

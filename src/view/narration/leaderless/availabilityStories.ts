@@ -26,25 +26,25 @@ import { describeRepair } from "./repairStories.ts";
 
 /** Finds the live replicas outside the largest connected group. */
 function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] {
-  const { alive } = health;
-  const [largestGroup = []] = alive
+  const { liveReplicas } = health;
+  const [largestGroup = []] = liveReplicas
     .map((replica) => findReachableReplicas(health, replica))
     .sort((a, b) => b.length - a.length);
-  return alive.filter((replica) => !largestGroup.includes(replica));
+  return liveReplicas.filter((replica) => !largestGroup.includes(replica));
 }
 
-function explainWriteFailure({ config, health }: StoryContext, { best }: ClientAvailability): string {
+function explainWriteFailure({ config, health }: StoryContext, { bestCoordinator }: ClientAvailability): string {
   const { readQuorum } = config;
   const shrunken = findShrunkenQuorum(health);
   const writeQuorum = shrunken ?? config.writeQuorum;
-  if (best === undefined) return "The clients cannot reach any replica.";
-  const replicaName = shownName(best.replicaId);
-  if (health.facts.metadata?.connected.includes(best.replicaId) === false)
+  if (bestCoordinator === undefined) return "The clients cannot reach any replica.";
+  const replicaName = shownName(bestCoordinator.replicaId);
+  if (health.facts.metadata?.connected.includes(bestCoordinator.replicaId) === false)
     return `${replicaName} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
-  if (best.copies < writeQuorum) {
-    return `A write needs ${formatReplicaCount(writeQuorum)}, and ${replicaName} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
+  if (bestCoordinator.availableCopies < writeQuorum) {
+    return `A write needs ${formatReplicaCount(writeQuorum)}, and ${replicaName} ${bestCoordinator.availableCopies === 0 ? "cannot write to any" : `can only write to ${spellNumber(bestCoordinator.availableCopies)}`}.`;
   }
-  return `A write must first read from ${formatReplicaCount(readQuorum)}, but ${replicaName} reaches only ${spellNumber(best.answers)}.`;
+  return `A write must first read from ${formatReplicaCount(readQuorum)}, but ${replicaName} reaches only ${spellNumber(bestCoordinator.respondingCount)}.`;
 }
 
 /** The story when no client can write through any replica. */
@@ -53,22 +53,23 @@ export function narrateWriteOutage(
   availabilities: readonly ClientAvailability[],
 ): Story | undefined {
   const [first] = availabilities;
-  if (first === undefined || availabilities.some(({ canSave }) => canSave)) return undefined;
+  if (first === undefined || availabilities.some(({ canWrite }) => canWrite)) return undefined;
   const { health, facts } = context;
   const willResume = (healthAfter: ClusterHealth): boolean =>
-    assessClientAvailability(healthAfter, healthAfter.rules).some(({ canSave }) => canSave);
+    assessClientAvailability(healthAfter, healthAfter.rules).some(({ canWrite }) => canWrite);
   const refusal = narrateMetadataOutage(health, facts.virtualNow);
   if (refusal !== undefined) return { ...suggestFix(health, willResume), ...refusal };
   if (willResume(health))
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: "Writes have stopped until the quorum shrinks.",
       reason: explainAwaitedExclusion(health),
       ...suggestWaitingForWrite(context, "How many replicas will a write need then?", "Wait for the timeout."),
     };
-  const isRefused = first.best && health.facts.metadata?.connected.includes(first.best.replicaId) === false;
+  const isRefused =
+    first.bestCoordinator && health.facts.metadata?.connected.includes(first.bestCoordinator.replicaId) === false;
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
     reason: explainWriteFailure(context, first),
     ...suggestFix(health, willResume),
@@ -81,28 +82,32 @@ export function narrateDegradedCluster(
   availabilities: readonly ClientAvailability[],
 ): Story | undefined {
   const { health, facts, config } = context;
-  const { dead, alive, total } = health;
+  const { deadReplicas, liveReplicas, total } = health;
   const isolated = findMinorityReplicas(health);
-  const pausedReplicas = alive.filter((replica) => !isResponsive(replica) && !isolated.includes(replica));
-  const unavailableReplicas = [...dead, ...pausedReplicas, ...isolated];
+  const pausedReplicas = liveReplicas.filter((replica) => !isResponsive(replica) && !isolated.includes(replica));
+  const unavailableReplicas = [...deadReplicas, ...pausedReplicas, ...isolated];
   const [first] = unavailableReplicas;
   const isIsolated = first !== undefined && isolated.includes(first);
-  const blockedClients = availabilities.filter(({ canSave }) => !canSave);
+  const blockedClients = availabilities.filter(({ canWrite }) => !canWrite);
   const [firstBlocked] = blockedClients;
   if (first === undefined && firstBlocked === undefined) return undefined;
   const staleAnswerStory = isIsolated ? narrateStaleAnswer(context, first) : undefined;
   if (staleAnswerStory !== undefined) return staleAnswerStory;
   const unavailableText = formatList(
-    describeReplicaStates([dead, "down"], [pausedReplicas, "paused"], [isolated, describeSeparation(health, isolated)]),
+    describeReplicaStates(
+      [deadReplicas, "down"],
+      [pausedReplicas, "paused"],
+      [isolated, describeSeparation(health, isolated)],
+    ),
   );
   const recoverySuggestion = first && suggestRecovery(context, first, isIsolated);
   if (firstBlocked !== undefined) {
     const clientNames = formatClientsByReplica(blockedClients, facts.clients);
-    const homeId = facts.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.home;
+    const homeId = facts.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.homeReplica;
     const isOnlyHomeUnavailable =
       unavailableReplicas.length === 1 && blockedClients.length === 1 && homeId === first?.replicaId;
     return {
-      explains: "someFailures",
+      explainedFailures: "someFailures",
       sentence: pickFittingHeadline(
         isOnlyHomeUnavailable
           ? `${unavailableText}, and its client cannot write.`
@@ -113,7 +118,7 @@ export function narrateDegradedCluster(
       reason: explainWriteFailure(context, firstBlocked),
       ...(recoverySuggestion ??
         suggestFix(health, (healthAfter) =>
-          assessClientAvailability(healthAfter, healthAfter.rules).every(({ canSave }) => canSave),
+          assessClientAvailability(healthAfter, healthAfter.rules).every(({ canWrite }) => canWrite),
         )),
     };
   }
@@ -124,9 +129,9 @@ export function narrateDegradedCluster(
   // A client that rotates has no replica of its own to leave.
   const redirectedClients = rotatesAllRequests(config)
     ? []
-    : availabilities.filter(({ asksElsewhere }) => asksElsewhere);
+    : availabilities.filter(({ usesOtherReplica }) => usesOtherReplica);
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect),
     reason:
       describeExclusion([health]) ??

@@ -27,7 +27,7 @@ export function describeDemoProduct(payload: ItemPayload): string | undefined {
 interface DemoWrite {
   readonly event: ClusterEvent;
   readonly clientId: ClientId;
-  readonly is: string;
+  readonly productText: string;
 }
 
 function findDemoWrites({ events }: StoryHistory): readonly DemoWrite[] {
@@ -36,7 +36,7 @@ function findDemoWrites({ events }: StoryHistory): readonly DemoWrite[] {
     if (command?.kind !== "write" || command.draft.kind !== "put" || command.draft.id !== CONFLICT_DEMO_PRODUCT.id)
       return [];
     const productText = describeDemoProduct(command.draft.payload);
-    return productText === undefined ? [] : [{ event, clientId: command.client, is: productText }];
+    return productText === undefined ? [] : [{ event, clientId: command.client, productText }];
   });
 }
 
@@ -49,11 +49,11 @@ export function findSkippedModeChange({ events }: StoryHistory): ClusterEvent | 
 }
 
 /** Offers the conflict demonstration once the guided tour has reached a leaderless cluster. */
-export function suggestConflictDemo({ past, run, facts }: StoryContext): StorySuggestion | undefined {
-  const hasSeveralHomes = new Set(facts.clients.map(({ home }) => home)).size > 1;
-  if (findSkippedModeChange(past) === undefined || run.workload.dataset !== "products" || !hasSeveralHomes)
+export function suggestConflictDemo({ history, run, facts }: StoryContext): StorySuggestion | undefined {
+  const hasSeveralHomes = new Set(facts.clients.map(({ homeReplica }) => homeReplica)).size > 1;
+  if (findSkippedModeChange(history) === undefined || run.workload.dataset !== "products" || !hasSeveralHomes)
     return undefined;
-  if (findDemoWrites(past).length > 0) return undefined;
+  if (findDemoWrites(history).length > 0) return undefined;
   return {
     question: "What if two clients edit the same shoe?",
     step: { label: "Write on both sides", action: { kind: "writeTwice" } },
@@ -62,17 +62,17 @@ export function suggestConflictDemo({ past, run, facts }: StoryContext): StorySu
 
 /** The story during the demonstration's partition. */
 export function narrateConflictDemo(context: StoryContext): Story | undefined {
-  const { past, facts } = context;
-  const lastCommand = past.done.at(-1);
-  if (lastCommand === undefined || !lastCommand.isOwn || !isPartitionCommand(lastCommand.command)) return undefined;
-  const writes = findDemoWrites(past).filter(({ event }) => event.sequence > lastCommand.event.sequence);
-  const last = past.events.findLast(({ fact }) => fact.kind === "commandDone");
+  const { history, facts } = context;
+  const lastCommand = history.executedCommands.at(-1);
+  if (lastCommand === undefined || !lastCommand.isByUser || !isPartitionCommand(lastCommand.command)) return undefined;
+  const writes = findDemoWrites(history).filter(({ event }) => event.sequence > lastCommand.event.sequence);
+  const last = history.events.findLast(({ fact }) => fact.kind === "commandDone");
   if (last === undefined || writes.at(-1)?.event !== last) return undefined;
   const writeTexts = writes
     .slice(0, 2)
-    .map((write) => `${formatClientsByReplica([write], facts.clients)} makes it ${write.is}.`);
+    .map((write) => `${formatClientsByReplica([write], facts.clients)} makes it ${write.productText}.`);
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: "Both sides of the partition edit the same shoe.",
     reason: writeTexts.join(" "),
     ...suggestWaiting(context, "Which version survives the partition?", "Watch both sides."),
@@ -80,11 +80,15 @@ export function narrateConflictDemo(context: StoryContext): Story | undefined {
 }
 
 /** The closing story, shown from when the partition heals until the next command. */
-export function narrateTourEnd({ past, facts }: StoryContext): Story | undefined {
-  const lastWriteSequence = findDemoWrites(past).at(-1)?.event.sequence;
-  if (lastWriteSequence === undefined || findSkippedModeChange(past) === undefined || facts.cuts.length > 0)
+export function narrateTourEnd({ history, facts }: StoryContext): Story | undefined {
+  const lastWriteSequence = findDemoWrites(history).at(-1)?.event.sequence;
+  if (
+    lastWriteSequence === undefined ||
+    findSkippedModeChange(history) === undefined ||
+    facts.disconnectedLinks.length > 0
+  )
     return undefined;
-  const commandsSinceWrite = past.done.filter(({ event }) => event.sequence > lastWriteSequence);
+  const commandsSinceWrite = history.executedCommands.filter(({ event }) => event.sequence > lastWriteSequence);
   // Choosing a conflict rule is recorded at the time of the heal, so it does not count as a later command.
   if (commandsSinceWrite.some(({ event }) => event.at !== commandsSinceWrite[0]?.event.at)) return undefined;
   return {

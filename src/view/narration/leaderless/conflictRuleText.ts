@@ -50,8 +50,8 @@ export function findConflictTextIndex(
 }
 
 /** True when the rule for newer embedding models keeps another text than "last write wins". */
-export function decidesByModel({ outcomes }: ItemConflict): boolean {
-  const winnerUnder = (wantedRule: ConflictRule) => outcomes.find(({ rule }) => rule === wantedRule)?.shown[0];
+export function doesModelRuleDiffer({ outcomes }: ItemConflict): boolean {
+  const winnerUnder = (wantedRule: ConflictRule) => outcomes.find(({ rule }) => rule === wantedRule)?.visibleItems[0];
   const [modelRuleWinner, last] = [winnerUnder("newestModel"), winnerUnder("lastWrite")];
   // A rule shows no text when the last write was a delete.
   if (modelRuleWinner === undefined || last === undefined) return modelRuleWinner !== last;
@@ -81,10 +81,10 @@ export function explainSameAsLastWriteWins(conflict: ItemConflict): string {
 /** Says which of two conflicting prices remains under a rule. */
 export function describePriceOutcome(
   conflict: ItemConflict,
-  { rule, shown }: RuleOutcome,
+  { rule, visibleItems }: RuleOutcome,
   prices: ConflictPrices,
 ): string {
-  const isKept = (side: number): boolean => shown.some((item) => findConflictTextIndex(conflict, item) === side);
+  const isKept = (side: number): boolean => visibleItems.some((item) => findConflictTextIndex(conflict, item) === side);
   if (isKept(0) && isKept(1)) return `A read returns both ${prices[0]} and ${prices[1]}.`;
   if (!isKept(0) && !isKept(1)) return "Neither price wins.";
   const [keptPrice, discardedPrice] = isKept(0) ? prices : prices.toReversed();

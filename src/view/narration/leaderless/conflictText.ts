@@ -14,19 +14,17 @@ import { describeDemoProduct } from "./conflictDemoStories.ts";
 
 /** Returns the conflict from the last partition, until any command other than a choice of conflict rule follows it. */
 export function findRecentConflict(
-  facts: Pick<StoryState, "conflict" | "feed" | "travelled">,
+  facts: Pick<StoryState, "conflict" | "feed" | "extent">,
 ): PartitionConflict | undefined {
   const { conflict } = facts;
-  return conflict === undefined || selectStoryHistory(facts).done.some(({ event }) => event.at > conflict.at)
+  return conflict === undefined ||
+    selectStoryHistory(facts).executedCommands.some(({ event }) => event.at > conflict.at)
     ? undefined
     : conflict;
 }
 
-export function isConflictRuleChosen(
-  { at }: PartitionConflict,
-  facts: Pick<StoryState, "feed" | "travelled">,
-): boolean {
-  return selectStoryHistory(facts).done.some(
+export function isConflictRuleChosen({ at }: PartitionConflict, facts: Pick<StoryState, "feed" | "extent">): boolean {
+  return selectStoryHistory(facts).executedCommands.some(
     ({ event, command }) => event.at === at && command.kind === "setLeaderless",
   );
 }

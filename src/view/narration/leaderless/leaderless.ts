@@ -49,7 +49,7 @@ const LESSON_SUGGESTION: StorySuggestion = {
 
 /** The story after a lost write, until the next command. */
 function narrateLoss(context: StoryContext): Story | undefined {
-  const lossEvent = findRecentLoss(context.past);
+  const lossEvent = findRecentLoss(context.history);
   const { total } = context.losses;
   if (lossEvent?.fact.kind !== "writeLost" || total === 0) return undefined;
   const isSingular = total === 1;
@@ -69,11 +69,11 @@ function narrateLoss(context: StoryContext): Story | undefined {
 }
 
 /** Finds replicas with a skewed clock, provided that clocks decide which write wins. */
-function findSkewedClocks({ health: { alive, config } }: StoryContext): readonly ReplicaSummary[] {
+function findSkewedClocks({ health: { liveReplicas, config } }: StoryContext): readonly ReplicaSummary[] {
   const isWide = config.writeQuorum + config.readQuorum > config.replicaCount && !mayQuorumsShrinkApart(config);
   const { conflictRule, askBeforeWriting } = leaderlessConfigOf(config);
   if (conflictRule !== "lastWrite" || (askBeforeWriting && isWide && !usesRegionalQuorums(config))) return [];
-  return alive.filter(({ conditions }) => conditions.clockOffset !== 0 || conditions.clockDrift !== 0);
+  return liveReplicas.filter(({ conditions }) => conditions.clockOffset !== 0 || conditions.clockDrift !== 0);
 }
 
 function describeClock(context: StoryContext): string | undefined {
@@ -99,14 +99,14 @@ function narrateClockSkew(context: StoryContext): Story | undefined {
 }
 
 /** The story when read and write quorums may not overlap. */
-function narrateDisjointQuorums({ config, facts, past }: StoryContext): Story | undefined {
+function narrateDisjointQuorums({ config, facts, history }: StoryContext): Story | undefined {
   const { writeQuorum, readQuorum, replicaCount, regions } = config;
   const [region] = regions;
   if (usesRegionalQuorums(config) && region !== undefined) {
     return {
       sentence: "Writes are acknowledged within their own region.",
       reason: "A search in another region may miss them.",
-      ...(hasExecuted(past, isPartitionCommand)
+      ...(hasExecuted(history, isPartitionCommand)
         ? LESSON_SUGGESTION
         : {
             question: "What if a region is isolated?",
@@ -135,27 +135,30 @@ function narrateDisjointQuorums({ config, facts, past }: StoryContext): Story | 
 }
 
 /** Tells whether a replica has been killed since the switch to leaderless mode, and whether a partition followed. */
-function getTriedFaults(history: StoryHistory): { readonly hasKilled: boolean; readonly hasCut: boolean } {
-  const { done } = history;
+function getTriedFaults(history: StoryHistory): { readonly hasKilled: boolean; readonly hasPartitioned: boolean } {
+  const { executedCommands } = history;
   const skippedModeChange = findSkippedModeChange(history);
-  const death = done.findLast(({ command }) => command.kind === "crash")?.event.sequence;
-  if (death === undefined || death < (skippedModeChange?.sequence ?? 0)) return { hasKilled: false, hasCut: false };
+  const death = executedCommands.findLast(({ command }) => command.kind === "crash")?.event.sequence;
+  if (death === undefined || death < (skippedModeChange?.sequence ?? 0))
+    return { hasKilled: false, hasPartitioned: false };
   return {
     hasKilled: true,
-    hasCut: done.some(({ command, event }) => isPartitionCommand(command) && event.sequence > death),
+    hasPartitioned: executedCommands.some(
+      ({ command, event }) => isPartitionCommand(command) && event.sequence > death,
+    ),
   };
 }
 
 function suggestExperiment(context: StoryContext): Pick<Story, "question" | "step"> {
-  const { past, losses, config, health, facts } = context;
+  const { history, losses, config, health, facts } = context;
   const conflictDemo = suggestConflictDemo(context);
   if (conflictDemo !== undefined) return conflictDemo;
-  const [first] = health.alive;
-  const { hasKilled, hasCut } = getTriedFaults(past);
+  const [first] = health.liveReplicas;
+  const { hasKilled, hasPartitioned } = getTriedFaults(history);
   if (first !== undefined && !hasKilled) {
     return { question: "What is lost if one dies?", step: createKillButton(first.replicaId) };
   }
-  if (first !== undefined && !hasCut) {
+  if (first !== undefined && !hasPartitioned) {
     return {
       question: "What if the network is partitioned?",
       step: createIsolateButton(first.replicaId, facts.clients),
@@ -168,8 +171,8 @@ function suggestExperiment(context: StoryContext): Pick<Story, "question" | "ste
 
 /** Describes the last command if it restarted a replica or healed the network. */
 function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
-  const last = context.past.done.at(-1)?.command;
-  if (context.losses.total > 0 || !getTriedFaults(context.past).hasKilled) return undefined;
+  const last = context.history.executedCommands.at(-1)?.command;
+  if (context.losses.total > 0 || !getTriedFaults(context.history).hasKilled) return undefined;
   if (last?.kind === "restart") {
     return { sentence: `${shownName(last.replicaId)} is back and accepting writes.`, reason: describeRepair(context) };
   }
@@ -193,7 +196,7 @@ function narrateHealthy(context: StoryContext): Story {
     narrateAutomaticFaults(context, defaultSentence) ??
     narrateClockSkew(context) ??
     narrateLastFault(context) ??
-    (losses.total > 0 || getTriedFaults(context.past).hasKilled ? undefined : introduction) ??
+    (losses.total > 0 || getTriedFaults(context.history).hasKilled ? undefined : introduction) ??
     narrateDisjointQuorums(context);
   if (baseStory !== undefined) return baseStory;
   const isSingular = replicaCount === 1;
@@ -223,10 +226,10 @@ function narrateConflict(context: StoryContext): Story | undefined {
   if (conflict === undefined) return narrateTourEnd(context);
   // The guided tour replays its partition in leaderless mode. Skip that conflict, because the shoe demonstration is
   // clearer.
-  if (suggestConflictDemo(context) !== undefined && conflict.since === findSkippedModeChange(context.past)?.at)
+  if (suggestConflictDemo(context) !== undefined && conflict.since === findSkippedModeChange(context.history)?.at)
     return undefined;
   // A long partition nearly always makes two automatic writes conflict, which must not hide the modes' results.
-  const hasUserWritten = context.past.events.some(
+  const hasUserWritten = context.history.events.some(
     ({ at, fact }) => at >= (conflict.since ?? 0) && fact.kind === "commandDone" && fact.command.kind === "write",
   );
   if (!hasUserWritten && compareWithEarlierModes(context) !== undefined) return undefined;
@@ -237,7 +240,7 @@ function narrateConflict(context: StoryContext): Story | undefined {
   return facts.seenConflictAt === conflict.at || isConflictRuleChosen(conflict, facts)
     ? (narrateTourEnd(context) ?? {
         ...baseStory,
-        more: createCompareRulesButton("Compare the rules"),
+        secondaryButton: createCompareRulesButton("Compare the rules"),
         ...suggestExperiment(context),
       })
     : { ...baseStory, ...suggestion };
@@ -246,7 +249,7 @@ function narrateConflict(context: StoryContext): Story | undefined {
 /** Chooses the highest-priority story for a leaderless cluster. */
 export function narrateLeaderlessCluster(context: StoryContext): Story {
   const { health } = context;
-  if (health.alive.length === 0) return narrateAllDown(context.facts, health.total);
+  if (health.liveReplicas.length === 0) return narrateAllDown(context.facts, health.total);
   const availabilities = assessClientAvailability(health);
   const distanceStory = narrateDistantReplicas(context);
   return (

@@ -16,9 +16,9 @@ import {
 interface Coordinator {
   readonly replicaId: ReplicaId;
   /** How many of the replicas that count towards its quorum can store the write, including the coordinator. */
-  readonly copies: number;
+  readonly availableCopies: number;
   /** How many of those replicas respond, including the coordinator. */
-  readonly answers: number;
+  readonly respondingCount: number;
   readonly canWrite: boolean;
 }
 
@@ -26,10 +26,10 @@ interface Coordinator {
 export interface ClientAvailability {
   readonly clientId: ClientId;
   /** The best coordinator that the client can reach, if any. */
-  readonly best: Coordinator | undefined;
-  readonly canSave: boolean;
+  readonly bestCoordinator: Coordinator | undefined;
+  readonly canWrite: boolean;
   /** True if the client's own replica is unreachable, so that it must use another. */
-  readonly asksElsewhere: boolean;
+  readonly usesOtherReplica: boolean;
 }
 
 function assessCoordinator(
@@ -42,8 +42,8 @@ function assessCoordinator(
   const storingIds = listReplicaIds(responsiveReplicas.filter(({ conditions }) => !conditions.refusesWrites));
   return {
     replicaId,
-    copies: tallyQuorum(rules.writeQuorum(replicaId, storingIds), storingIds).reached,
-    answers: tallyQuorum(rules.readQuorum(replicaId), listReplicaIds(responsiveReplicas)).reached,
+    availableCopies: tallyQuorum(rules.writeQuorum(replicaId, storingIds), storingIds).count,
+    respondingCount: tallyQuorum(rules.readQuorum(replicaId), listReplicaIds(responsiveReplicas)).count,
     canWrite: rules.canAcknowledge(replicaId, listReplicaIds(responsiveReplicas), storingIds),
   };
 }
@@ -51,28 +51,35 @@ function assessCoordinator(
 function assessClient(
   health: ClusterHealth,
   coordinators: readonly Coordinator[],
-  { clientId, home }: ClientSummary,
+  { clientId, homeReplica }: ClientSummary,
 ): ClientAvailability {
   const { facts } = health;
-  const reachableCoordinators = coordinators.filter(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId));
+  const reachableCoordinators = coordinators.filter(({ replicaId }) =>
+    isConnected(facts.disconnectedLinks, clientId, replicaId),
+  );
   const writableCoordinator = reachableCoordinators.find(({ canWrite }) => canWrite);
   return {
     clientId,
-    best:
-      writableCoordinator ?? reachableCoordinators.toSorted((a, b) => b.copies - a.copies || b.answers - a.answers)[0],
-    canSave: writableCoordinator !== undefined,
-    asksElsewhere: !reachableCoordinators.some(({ replicaId }) => replicaId === home),
+    bestCoordinator:
+      writableCoordinator ??
+      reachableCoordinators.toSorted(
+        (a, b) => b.availableCopies - a.availableCopies || b.respondingCount - a.respondingCount,
+      )[0],
+    canWrite: writableCoordinator !== undefined,
+    usesOtherReplica: !reachableCoordinators.some(({ replicaId }) => replicaId === homeReplica),
   };
 }
 
 /** The replicas that can complete a write, whether or not a client can reach them. */
 export function findWritableCoordinators(health: ClusterHealth, rules?: QuorumRules): readonly ReplicaSummary[] {
-  return health.alive.filter((replica) => isResponsive(replica) && assessCoordinator(health, replica, rules).canWrite);
+  return health.liveReplicas.filter(
+    (replica) => isResponsive(replica) && assessCoordinator(health, replica, rules).canWrite,
+  );
 }
 
 /** True if at least one replica is running and every running replica can complete a write. */
 export function canAllCoordinateWrites(health: ClusterHealth): boolean {
-  const responsiveReplicas = health.alive.filter(isResponsive);
+  const responsiveReplicas = health.liveReplicas.filter(isResponsive);
   return (
     responsiveReplicas.length > 0 && responsiveReplicas.every((replica) => assessCoordinator(health, replica).canWrite)
   );
@@ -80,14 +87,16 @@ export function canAllCoordinateWrites(health: ClusterHealth): boolean {
 
 /** Determines for each client whether it can write through any replica that it reaches. */
 export function assessClientAvailability(health: ClusterHealth, rules?: QuorumRules): readonly ClientAvailability[] {
-  const coordinators = health.alive.filter(isResponsive).map((replica) => assessCoordinator(health, replica, rules));
+  const coordinators = health.liveReplicas
+    .filter(isResponsive)
+    .map((replica) => assessCoordinator(health, replica, rules));
   return health.facts.clients.map((client) => assessClient(health, coordinators, client));
 }
 
 /** The size of the smallest write quorum in use, if leaving out replicas has made it smaller than W. */
 export function findShrunkenQuorum(health: ClusterHealth): number | undefined {
   const rules = findCurrentLeaderlessRules(health);
-  const coordinators = health.alive.filter(
+  const coordinators = health.liveReplicas.filter(
     (replica) => isResponsive(replica) && replica.conditions.excluded !== undefined,
   );
   const minQuorumSize = Math.min(

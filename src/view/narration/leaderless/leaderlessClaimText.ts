@@ -38,8 +38,8 @@ function describeClockSkew(clockAhead: Micros): string {
   return `, when its clock was ${skewText} ${clockAhead > 0 ? "fast" : "slow"},`;
 }
 
-function describeStampedClaim({ which, who, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
-  const acceptedText = `${shownName(who)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
+function describeStampedClaim({ which, actor, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
+  const acceptedText = `${shownName(actor)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
   // The time stamp of a coordinator is always higher than all that it has given or received.
   const timestampSuffix = stamp > takenAt + clockAhead + MILLISECOND ? ", later than any timestamp it had seen" : "";
   return `${acceptedText} and timestamped it ${formatClock(stamp)}${timestampSuffix}`;
@@ -51,32 +51,33 @@ function describeOutstampedClaim({ where }: ClaimOfKind<"outstamped">): string {
   return `an older write of the same item has a later timestamp${consequenceText}`;
 }
 
-function describeCopiedClaim({ who, needed }: ClaimOfKind<"copied">): string {
-  const holdersText = who.length === 0 ? "no disk kept it" : `${formatNames(who)} had it on disk`;
+function describeCopiedClaim({ actor, needed }: ClaimOfKind<"copied">): string {
+  const holdersText = actor.length === 0 ? "no disk kept it" : `${formatNames(actor)} had it on disk`;
   return `${holdersText} when it was acknowledged with W = ${needed}`;
 }
 
-const DISK_LOSSES: Readonly<Record<ClaimOfKind<"diskLost">["how"], string>> = {
+const DISK_LOSSES: Readonly<Record<ClaimOfKind<"diskLost">["cause"], string>> = {
   wiped: "when its disk was wiped",
   crashed: "in a crash, before it was synced to disk",
   damaged: "when a record was corrupted",
 };
 
-function describeCountedClaim({ who, question }: ClaimOfKind<"counted">): string {
-  const aloneSuffix = who.length === 1 ? " alone" : "";
-  return `the answer is based on what ${formatNames(who)}${aloneSuffix} ${question === "get" ? "held" : "found"}: R was ${who.length}`;
+function describeCountedClaim({ actor, question }: ClaimOfKind<"counted">): string {
+  const aloneSuffix = actor.length === 1 ? " alone" : "";
+  return `the answer is based on what ${formatNames(actor)}${aloneSuffix} ${question === "get" ? "held" : "found"}: R was ${actor.length}`;
 }
 
-function describeMissedBy({ id, who, holders, wasRead }: ClaimOfKind<"missedBy">, context: ItemNameContext): string {
+function describeMissedBy({ id, actor, holders, wasRead }: ClaimOfKind<"missedBy">, context: ItemNameContext): string {
   const newest = wasRead ? "the version that the client had read before" : "the latest acknowledged write";
   const holdersText = holders.length === 0 ? "" : `; ${formatNames(holders)} had it`;
-  const lackedText = who.length === 1 ? `${formatNames(who)} did not have` : `neither ${formatNames(who, "nor")} had`;
+  const lackedText =
+    actor.length === 1 ? `${formatNames(actor)} did not have` : `neither ${formatNames(actor, "nor")} had`;
   return `${lackedText} ${newest} of ${formatItem(id, context)}${holdersText}`;
 }
 
-function describeMixedModels({ models: { asked, others, items } }: ClaimOfKind<"modelsMixed">): string {
-  const [ownOrdinal, otherOrdinal] = asked === 1 ? ["first", "second"] : ["second", "first"];
-  return `the query was embedded by the ${ownOrdinal} model, and ${formatCount(others)} of ${plural(items, "item")} by the ${otherOrdinal}: vectors from different models cannot be compared`;
+function describeMixedModels({ models: { queryModel, otherModelCount, items } }: ClaimOfKind<"modelsMixed">): string {
+  const [ownOrdinal, otherOrdinal] = queryModel === 1 ? ["first", "second"] : ["second", "first"];
+  return `the query was embedded by the ${ownOrdinal} model, and ${formatCount(otherModelCount)} of ${plural(items, "item")} by the ${otherOrdinal}: vectors from different models cannot be compared`;
 }
 
 function describeRemedy(remedy: Remedy): string {
@@ -84,13 +85,13 @@ function describeRemedy(remedy: Remedy): string {
     case "rightClocks":
       return "accurate clocks";
     case "askBeforeWriting":
-      return `“Read before writing”${remedy.overlap ? " with W + R above the number of replicas" : ""}`;
+      return `“Read before writing”${remedy.quorumsOverlap ? " with W + R above the number of replicas" : ""}`;
     case "overlap":
       return `W + R above ${remedy.replicas}`;
     case "blockingRepair":
       return `blocking read repair${remedy.replicas === undefined ? "" : `, with W + R above ${remedy.replicas},`}`;
     case "moreCopies":
-      return `W = ${remedy.copies}`;
+      return `W = ${remedy.writeQuorum}`;
     case "longerMemory":
       return "keeping tombstones for longer than a replica is away";
   }
@@ -106,7 +107,7 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "copied":
       return describeCopiedClaim(claim);
     case "diskLost":
-      return `${shownName(claim.who)} lost it ${DISK_LOSSES[claim.how]}`;
+      return `${shownName(claim.actor)} lost it ${DISK_LOSSES[claim.cause]}`;
     case "counted":
       return describeCountedClaim(claim);
     case "missedBy":
@@ -116,11 +117,11 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "modelsMixed":
       return describeMixedModels(claim);
     case "lacked":
-      return `${shownName(claim.who)} does not have the latest write of ${formatItem(claim.id, context)}`;
+      return `${shownName(claim.actor)} does not have the latest write of ${formatItem(claim.id, context)}`;
     case "keptFor":
-      return `${shownName(claim.who)} holds it as a hint until it is delivered to ${shownName(claim.to)}`;
+      return `${shownName(claim.actor)} holds it as a hint until it is delivered to ${shownName(claim.to)}`;
     case "cameBack":
-      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${formatDuration(claim.remembered)}`;
+      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${formatDuration(claim.tombstoneGrace)}`;
     case "remedies":
       return `${formatList(claim.remedies.map(describeRemedy), "or")} would have prevented it`;
   }

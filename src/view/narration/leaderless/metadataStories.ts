@@ -26,7 +26,7 @@ function nameMembers(members: readonly Address[], isSharded: boolean): string {
 /** Undefined while the metadata has a leader. Without a majority, the caller suggests the repair. */
 export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isSharded = false): Story | undefined {
   if (facts.metadata === undefined || facts.metadata.group.leader !== undefined) return undefined;
-  const { election, needed, members, running } = facts.metadata.group;
+  const { election, majoritySize, members, running } = facts.metadata.group;
   const voters =
     running &&
     nameMembers(
@@ -35,22 +35,22 @@ export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isS
     );
   if (election === undefined && voters && members.length === 1)
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: `Writes are refused: the metadata needs ${voters}.`,
       reason: `Every write needs the metadata's leader. Only ${voters} has a vote, so no other node can take over.`,
     };
   if (election === undefined) {
     const problemText = members.some(({ status }) => status === "wiped")
       ? `A ${isSharded ? "machine" : "replica"} that has lost its disk cannot vote for one.`
-      : `Electing one takes ${spellNumber(needed)} of ${voters ? `its ${spellQuantity(members.length, "voter")}` : countMembers(members.length, isSharded)}.`;
+      : `Electing one takes ${spellNumber(majoritySize)} of ${voters ? `its ${spellQuantity(members.length, "voter")}` : countMembers(members.length, isSharded)}.`;
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence: "Writes are refused: the metadata has no majority.",
       reason: `Every write needs the metadata's leader. ${problemText}`,
     };
   }
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: "Writes are refused: the metadata has no leader.",
     reason:
       "Every write needs the schema from that leader, so writes stop until an election ends. Searches do not need it.",

@@ -33,18 +33,18 @@ export function describeRepair({ config, health, facts }: StoryContext, { isAway
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
   if (isAway) return "Other replicas keep new writes and deliver them later (hinted handoff).";
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
-  const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
-  return !isKept && health.alive.some(({ lag }) => lag >= HINT_AFTER)
+  const isKept = facts.replicas.some(({ hints }) => hints.length > 0);
+  return !isKept && health.liveReplicas.some(({ lag }) => lag >= HINT_AFTER)
     ? `No hint is waiting. ${describeBackgroundRepair(config)}`
     : "Other replicas hold missed writes and deliver them later (hinted handoff).";
 }
 
 /** The story when replicas are missing writes and no background repair will deliver them soon. */
 export function narrateDivergence(context: StoryContext): Story | undefined {
-  const { alive, config } = context.health;
-  const laggingReplicas = alive.filter(({ lag }) => lag >= HINT_AFTER);
+  const { liveReplicas, config } = context.health;
+  const laggingReplicas = liveReplicas.filter(({ lag }) => lag >= HINT_AFTER);
   const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
-  const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
+  const isKept = context.facts.replicas.some(({ hints }) => hints.length > 0);
   const rounds = isKept ? describeHintRounds(config) : undefined;
   if (laggingReplicas.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
     return undefined;

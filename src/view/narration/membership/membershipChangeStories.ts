@@ -46,7 +46,7 @@ import { findRemovalBlocker } from "./membershipImpact.ts";
 
 /** True if the replica is a voter and its view of the voters matches the committed configuration. */
 function usesCommittedConfig({ members }: MembershipFrame, replica: ReplicaSummary): boolean {
-  const { voters, outgoing } = replica.goesBy ?? members;
+  const { voters, outgoing } = replica.knownMembers ?? members;
   return (
     isVotingMember(replica) &&
     outgoing === undefined &&
@@ -58,15 +58,15 @@ function usesCommittedConfig({ members }: MembershipFrame, replica: ReplicaSumma
 /** Finds a voter set in which `leader` cannot reach a majority. During joint consensus there are two sets. */
 function findMissingMajority({ facts }: StoryContext, group: MembershipFrame, leader: ReplicaSummary) {
   const reachableReplicas = facts.replicas.filter(
-    (replica) => isResponsive(replica) && isConnected(facts.cuts, leader.replicaId, replica.replicaId),
+    (replica) => isResponsive(replica) && isConnected(facts.disconnectedLinks, leader.replicaId, replica.replicaId),
   );
-  const tally = tallyQuorum(majorityQuorumOf(leader.goesBy ?? group.members), listReplicaIds(reachableReplicas));
-  return tally.reached < tally.needed ? tally : undefined;
+  const tally = tallyQuorum(majorityQuorumOf(leader.knownMembers ?? group.members), listReplicaIds(reachableReplicas));
+  return tally.count < tally.needed ? tally : undefined;
 }
 
 /** Offers to heal the network or recover one of these replicas. Undefined if nothing is broken. */
 function createRecoveryButton({ facts }: StoryContext, ids: readonly ReplicaId[]): StoryButton | undefined {
-  if (facts.cuts.length > 0) return createHealButton();
+  if (facts.disconnectedLinks.length > 0) return createHealButton();
   const unresponsiveReplica = facts.replicas.find(
     (replica) => ids.includes(replica.replicaId) && !isResponsive(replica),
   );
@@ -82,15 +82,17 @@ export function suggestRestoring(context: StoryContext, ids: readonly ReplicaId[
 
 /** Asks about a step that takes a few round trips. Offers faster playback if those are slow, as between regions. */
 function suggestBriefWait(context: StoryContext, question: string, note: string): StorySuggestion {
-  const step = context.facts.playing ? offerSpeedUp(context, toSeconds(context.config.electionTimeout.max)) : undefined;
+  const step = context.facts.isPlaying
+    ? offerSpeedUp(context, toSeconds(context.config.electionTimeout.max))
+    : undefined;
   return step === undefined ? suggestWaiting(context, question, note) : { question, step };
 }
 
 /** Offers to cancel the first request. A request that removes a non-voter cannot be cancelled. */
-export function offerCancel({ orders: [request], members }: MembershipFrame): Pick<Story, "more"> {
+export function offerCancel({ requests: [request], members }: MembershipFrame): Pick<Story, "secondaryButton"> {
   const isOpen = request?.kind !== "members" || request.leaving.every((id) => votersOf(members).includes(id));
   const label = request?.kind === "restarts" ? "Cancel restart" : "Cancel change";
-  return request !== undefined && isOpen ? { more: createCancelButton(request.number, label) } : {};
+  return request !== undefined && isOpen ? { secondaryButton: createCancelButton(request.number, label) } : {};
 }
 
 /** The story while a rolling restart waits to protect the quorum; undefined if another problem is more urgent. */
@@ -101,7 +103,7 @@ function describeBlockedRestart(context: StoryContext, group: MembershipFrame): 
   const acceptsWrites = leader !== undefined && rivalLeader === undefined && canAcknowledgeWrites(health, leader);
   if (step === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: "The rolling restart is waiting.",
     reason: `Stopping another replica would ${hasController(context.config) ? "stop writes" : "leave no quorum"}.`,
     ...offerCancel(group),
@@ -120,14 +122,14 @@ export function narrateRollingRestart(
   const { replicas } = health.facts;
   const last = replicas.find(({ replicaId }) => replicaId === stopped.at(-1));
   if (!replicas.every((replica) => replica === last || isResponsive(replica))) return undefined;
-  if (facts.cuts.length > 0) {
+  if (facts.disconnectedLinks.length > 0) {
     const [leader, rivalLeader] = health.leaders;
     if (leader === undefined || rivalLeader !== undefined || !canAcknowledgeWrites(health, leader) || losses.doomed > 0)
       return undefined;
     if (plan.caughtUp && last?.alive === true && !findReachableReplicas(health, leader).includes(last)) {
       const replicaName = nameOf(last.replicaId);
       return {
-        explains: "someFailures",
+        explainedFailures: "someFailures",
         sentence: "The rolling restart has stalled.",
         reason: `${replicaName} is ${describeSeparation(health, [last])}. The restart waits until ${replicaName} has caught up.`,
         ...offerCancel(group),
@@ -136,7 +138,7 @@ export function narrateRollingRestart(
       };
     }
   }
-  const [deadReplica] = health.dead;
+  const [deadReplica] = health.deadReplicas;
   return {
     sentence: "A rolling restart is in progress.",
     reason:
@@ -157,11 +159,12 @@ function narrateJoiningReplica(
   const { facts, health, config } = context;
   const { replicaId: subjectId } = newcomer;
   const replicaName = nameOf(subjectId);
-  const canReachLeader = isResponsive(newcomer) && isConnected(facts.cuts, subjectId, leader?.replicaId ?? subjectId);
+  const canReachLeader =
+    isResponsive(newcomer) && isConnected(facts.disconnectedLinks, subjectId, leader?.replicaId ?? subjectId);
   if (!canReachLeader) {
     const isAwaitedLearner = leader === undefined && group.members.learners.includes(subjectId);
     return {
-      ...(isAwaitedLearner && { explains: "writeOutage" }),
+      ...(isAwaitedLearner && { explainedFailures: "writeOutage" }),
       sentence: `The new replica ${replicaName} is not responding.`,
       reason: isAwaitedLearner
         ? "Writes have stopped because they must reach it too."
@@ -171,13 +174,13 @@ function narrateJoiningReplica(
   }
   if (leader === undefined) {
     return {
-      about: subjectId,
+      subjectId,
       sentence: `${replicaName} is catching up before it joins the quorum.`,
       reason: "It is fetching the existing data. New writes must reach it too.",
       ...suggestBriefWait(context, `What changes once ${replicaName} has joined?`, "Watch it catch up."),
     };
   }
-  if (newcomer.membership !== "learner" && leader.goesBy?.learners.includes(subjectId) !== true) {
+  if (newcomer.membership !== "learner" && leader.knownMembers?.learners.includes(subjectId) !== true) {
     return {
       sentence: `${replicaName} is waiting to join.`,
       reason: "A majority must agree first.",
@@ -185,7 +188,7 @@ function narrateJoiningReplica(
     };
   }
   return {
-    about: subjectId,
+    subjectId,
     sentence: `${replicaName} is catching up as a learner.`,
     reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(config, health.total)}`,
     ...suggestBriefWait(context, `What changes once ${replicaName} can vote?`, "Watch it catch up."),
@@ -194,9 +197,14 @@ function narrateJoiningReplica(
 
 /** Without a leader: why the removal of `leavingIds` waits, and what would help; undefined if it can continue. */
 function explainBlockedRemoval(context: StoryContext, { members }: MembershipFrame, leavingIds: readonly ReplicaId[]) {
-  const { replicas, cuts, group } = context.facts;
+  const { replicas, disconnectedLinks, membership } = context.facts;
   const voters = replicas.filter(({ replicaId }) => votersOf(members).includes(replicaId));
-  const cause = findRemovalBlocker(group?.asSet ?? context.config, voters, cuts, leavingIds.slice(0, 1));
+  const cause = findRemovalBlocker(
+    membership?.configured ?? context.config,
+    voters,
+    disconnectedLinks,
+    leavingIds.slice(0, 1),
+  );
   if (cause === undefined) return undefined;
   if (cause === "cut") {
     return {
@@ -216,8 +224,8 @@ function narrateChangeProgress(
   request: MembershipRequest,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, health, config, past } = context;
-  const { voters, outgoing } = leader?.goesBy ?? group.members;
+  const { facts, health, config, history } = context;
+  const { voters, outgoing } = leader?.knownMembers ?? group.members;
   const next = suggestBriefWait(context, "Who will the members be?", "Watch the replicas.");
   if (leader !== undefined && outgoing !== undefined) {
     const formatMajority = ({ length }: readonly ReplicaId[]) =>
@@ -230,7 +238,7 @@ function narrateChangeProgress(
   );
   if (newcomer !== undefined) return narrateJoiningReplica(context, group, newcomer, leader);
   const leavingIds = request.leaving.filter((id) => allMembersOf(group.members).includes(id));
-  const lastEndedRequest = past.events.findLast(({ fact }) => fact.kind === "orderEnded")?.fact;
+  const lastEndedRequest = history.events.findLast(({ fact }) => fact.kind === "orderEnded")?.fact;
   const joinedIds =
     lastEndedRequest?.kind === "orderEnded" &&
     lastEndedRequest.order.partOf === request.partOf &&
@@ -242,7 +250,7 @@ function narrateChangeProgress(
   const blockedRemoval =
     leader === undefined && leavingIds.length > 0 ? explainBlockedRemoval(context, group, leavingIds) : undefined;
   if (blockedRemoval !== undefined)
-    return { explains: "someFailures", sentence: pickFittingHeadline(removed, changeText), ...blockedRemoval };
+    return { explainedFailures: "someFailures", sentence: pickFittingHeadline(removed, changeText), ...blockedRemoval };
   if (joinedIds.length === 1 && leavingIds.length > 0) {
     const quorumText = describeRequiredReplicas(config, health.total);
     return {
@@ -267,28 +275,31 @@ function narrateLostMajority(
   group: MembershipFrame,
   leader?: ReplicaSummary,
 ): Story | undefined {
-  const { alive, dead, total, majority } = context.health;
-  const ableVoters = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
-  const [survivor, lastDeadReplica] = [ableVoters.find((replica) => replica === leader) ?? ableVoters[0], dead.at(-1)];
-  if (hasElectionQuorum(context.health, alive) || survivor === undefined || lastDeadReplica === undefined)
+  const { liveReplicas, deadReplicas, total, majority } = context.health;
+  const ableVoters = liveReplicas.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
+  const [survivor, lastDeadReplica] = [
+    ableVoters.find((replica) => replica === leader) ?? ableVoters[0],
+    deadReplicas.at(-1),
+  ];
+  if (hasElectionQuorum(context.health, liveReplicas) || survivor === undefined || lastDeadReplica === undefined)
     return undefined;
   const describeSurvivors = (names: string) =>
-    `Of ${spellNumber(total)} replicas, only ${names} ${isOrAre(alive)} left.`;
+    `Of ${spellNumber(total)} replicas, only ${names} ${isOrAre(liveReplicas)} left.`;
   const baseStory: Omit<Story, "reason"> = {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: pickFittingHeadline(
-      describeSurvivors(formatReplicaNames(alive)),
-      describeSurvivors(spellNumber(alive.length)),
+      describeSurvivors(formatReplicaNames(liveReplicas)),
+      describeSurvivors(spellNumber(liveReplicas.length)),
     ),
-    more: createRestartButton(lastDeadReplica.replicaId),
+    secondaryButton: createRestartButton(lastDeadReplica.replicaId),
   };
   // A removal is committed under the new configuration, whose majority may be one smaller.
-  const mayShrink = context.config.changeCounts !== "committed" && alive.length === countVotesToElect(total - 1);
-  if (leader !== undefined && mayShrink && group.orders.length === 0) {
+  const mayShrink = context.config.changeCounts !== "committed" && liveReplicas.length === countVotesToElect(total - 1);
+  if (leader !== undefined && mayShrink && group.requests.length === 0) {
     const question = `What if ${nameOf(lastDeadReplica.replicaId)} were removed?`;
     return {
       ...baseStory,
-      about: lastDeadReplica.replicaId,
+      subjectId: lastDeadReplica.replicaId,
       reason: `A majority is ${formatReplicaCount(majority)}.`,
       question,
       step: createRemoveButton(lastDeadReplica.replicaId),
@@ -312,7 +323,7 @@ function narrateDisjointLeaders(
     (leader) => isResponsive(leader) && findMissingMajority(context, group, leader) === undefined,
   );
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: pickFittingHeadline(
       `${formatReplicaNames(leaders)} are leaders at the same time.`,
       "There are several leaders at the same time.",
@@ -329,10 +340,10 @@ function narrateDisjointLeaders(
 
 function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame): Story | undefined {
   const { facts, health } = context;
-  const [request] = group.orders;
+  const [request] = group.requests;
   const leaders = findLeaders(facts.replicas);
   const [leader] = leaders;
-  const decidingReplicas = leader === undefined ? health.alive : leaders;
+  const decidingReplicas = leader === undefined ? health.liveReplicas : leaders;
   const areSettled =
     decidingReplicas.every((replica) => usesCommittedConfig(group, replica)) && group.members.outgoing === undefined;
   if (leaders.length > 1) return areSettled ? undefined : narrateDisjointLeaders(context, group, leaders);
@@ -348,7 +359,7 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
   const memberIds = facts.replicas.flatMap((replica) => (replica.membership === "removed" ? [] : [replica.replicaId]));
   if (leader === undefined || missingMajority === undefined) {
     return {
-      explains: "writeOutage",
+      explainedFailures: "writeOutage",
       sentence:
         leader === undefined
           ? "There is no leader, and replicas disagree on membership."
@@ -357,13 +368,13 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
       ...suggestRestoring(context, memberIds),
     };
   }
-  const { among: voters, needed, reached: respondingCount } = missingMajority;
+  const { electorate: voters, needed, count: respondingCount } = missingMajority;
   const respondingText =
     respondingCount === 0
       ? "none responds"
       : `only ${spellNumber(respondingCount)} ${respondingCount === 1 ? "responds" : "respond"}`;
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
     reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${respondingText}.`,
     ...suggestRestoring(context, voters),
@@ -373,12 +384,12 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
 
 /** Returns undefined if no request is in progress and the replicas agree, or if another story takes priority. */
 export function narrateMembershipChange(context: StoryContext): Story | undefined {
-  const { group } = context.facts;
-  if (group === undefined) return undefined;
-  const [request] = group.orders;
-  const restarts = request?.kind === "restarts" ? narrateRollingRestart(context, group, request) : undefined;
+  const { membership } = context.facts;
+  if (membership === undefined) return undefined;
+  const [request] = membership.requests;
+  const restarts = request?.kind === "restarts" ? narrateRollingRestart(context, membership, request) : undefined;
   if (restarts !== undefined) return restarts;
-  if (hasLeader(context.config)) return narrateLeaderBasedChange(context, group);
-  if (request?.kind !== "members" || context.health.alive.length === 0) return undefined;
-  return { ...narrateChangeProgress(context, group, request), ...offerCancel(group) };
+  if (hasLeader(context.config)) return narrateLeaderBasedChange(context, membership);
+  if (request?.kind !== "members" || context.health.liveReplicas.length === 0) return undefined;
+  return { ...narrateChangeProgress(context, membership, request), ...offerCancel(membership) };
 }

@@ -18,15 +18,18 @@ import type { ReplicaSummary, RunState } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { describeRequiredReplicas, describeTolerableFailures, spellNumber } from "../storyPhrases.ts";
 
-/** `joining` is the number of new voters, which are assumed to be healthy. `leaving` lists the voters to remove. */
+/**
+ * `joiningCount` is the number of new voters, which are assumed to be healthy. `leavingIds` lists the voters to remove.
+ */
 export interface VoterChange {
-  readonly joining: number;
-  readonly leaving: readonly ReplicaId[];
+  readonly joiningCount: number;
+  readonly leavingIds: readonly ReplicaId[];
 }
 
 type Replicas = readonly ReplicaSummary[];
-type BlockedLinks = RunState["cuts"];
-type CostFacts = Pick<RunState, "replicas" | "cuts" | "group"> & Partial<Pick<RunState, "controller">>;
+type BlockedLinks = RunState["disconnectedLinks"];
+type CostFacts = Pick<RunState, "replicas" | "disconnectedLinks" | "membership"> &
+  Partial<Pick<RunState, "controller">>;
 
 const QUEUED_TEXT = "Waits for an earlier request.";
 
@@ -89,37 +92,44 @@ export function findRemovalBlocker(
 }
 
 /** True if a leader can commit the first step of a change without a majority of the current voters. */
-function canCommitUnderNewConfig(config: ClusterConfig, { replicas, cuts }: CostFacts, change: VoterChange): boolean {
+function canCommitUnderNewConfig(
+  config: ClusterConfig,
+  { replicas, disconnectedLinks }: CostFacts,
+  change: VoterChange,
+): boolean {
   const leader = currentLeader(replicas);
   if (leader === undefined || !isResponsive(leader)) return false;
   if (config.changeCounts === "committed" || config.membershipChange === "joint") return false;
   const voters = filterVoters(replicas);
-  if (change.joining > 0) {
+  if (change.joiningCount > 0) {
     return (
-      !config.rules.learnersFirst && countReachable(leader, voters, cuts) + 1 >= countVotesToElect(voters.length + 1)
+      !config.rules.learnersFirst &&
+      countReachable(leader, voters, disconnectedLinks) + 1 >= countVotesToElect(voters.length + 1)
     );
   }
-  const stayingVoters = excludeReplicas(voters, change.leaving.slice(0, 1));
-  return countReachable(leader, stayingVoters, cuts) >= countVotesToElect(stayingVoters.length);
+  const stayingVoters = excludeReplicas(voters, change.leavingIds.slice(0, 1));
+  return countReachable(leader, stayingVoters, disconnectedLinks) >= countVotesToElect(stayingVoters.length);
 }
 
 /** Says what the change must wait for, or returns undefined if enough replicas are available. */
 function describeBlocker(config: ClusterConfig, facts: CostFacts, change: VoterChange): string | undefined {
-  const { cuts } = facts;
+  const { disconnectedLinks } = facts;
   const voters = filterVoters(facts.replicas);
   if (electsLeader(config)) {
     const canMakeProgress =
-      countLargestGroup(voters, cuts) >= countVotesToElect(voters.length) ||
+      countLargestGroup(voters, disconnectedLinks) >= countVotesToElect(voters.length) ||
       canCommitUnderNewConfig(config, facts, change);
     return canMakeProgress ? undefined : "Needs a majority first.";
   }
   const silentReplicas = voters.filter(
-    (voter) => !isResponsive(voter) || countReachable(voter, voters, cuts) < countLargestGroup(voters, cuts),
+    (voter) =>
+      !isResponsive(voter) ||
+      countReachable(voter, voters, disconnectedLinks) < countLargestGroup(voters, disconnectedLinks),
   );
   const mustWait =
-    change.joining > 0
-      ? waitsForSilent(config, voters, silentReplicas, change.leaving)
-      : findRemovalBlocker(config, voters, cuts, change.leaving) !== undefined;
+    change.joiningCount > 0
+      ? waitsForSilent(config, voters, silentReplicas, change.leavingIds)
+      : findRemovalBlocker(config, voters, disconnectedLinks, change.leavingIds) !== undefined;
   return mustWait ? "Waits until more replicas respond." : undefined;
 }
 
@@ -128,13 +138,16 @@ function describeBlocker(config: ClusterConfig, facts: CostFacts, change: VoterC
  * fault tolerance. `currentConfig` holds W and R for the current voters.
  */
 export function describeMembershipImpact(currentConfig: ClusterConfig, facts: CostFacts, change: VoterChange): string {
-  const { replicas, cuts, group } = facts;
-  if (group !== undefined && group.orders.length > 0) return QUEUED_TEXT;
-  const config = group?.asSet ?? currentConfig;
+  const { replicas, disconnectedLinks, membership } = facts;
+  if (membership !== undefined && membership.requests.length > 0) return QUEUED_TEXT;
+  const config = membership?.configured ?? currentConfig;
   const currentVoters = filterVoters(replicas);
-  const stayingVoters = excludeReplicas(currentVoters, change.leaving);
-  const [total, reachableCount] = [stayingVoters.length + change.joining, countLargestGroup(stayingVoters, cuts)];
-  const [availableCount, requiredCount] = [reachableCount + change.joining, countRequiredReplicas(config, total)];
+  const stayingVoters = excludeReplicas(currentVoters, change.leavingIds);
+  const [total, reachableCount] = [
+    stayingVoters.length + change.joiningCount,
+    countLargestGroup(stayingVoters, disconnectedLinks),
+  ];
+  const [availableCount, requiredCount] = [reachableCount + change.joiningCount, countRequiredReplicas(config, total)];
   if (waitsForController(facts)) return NO_CONTROLLER_TEXT;
   if (hasController(config))
     return availableCount < requiredCount
@@ -149,7 +162,7 @@ export function describeMembershipImpact(currentConfig: ClusterConfig, facts: Co
   }
   const isSame =
     availableCount - requiredCount ===
-    countLargestGroup(currentVoters, cuts) - countRequiredReplicas(config, currentVoters.length);
+    countLargestGroup(currentVoters, disconnectedLinks) - countRequiredReplicas(config, currentVoters.length);
   return (
     blockerText ??
     `${quorumText} ${capitalize(describeTolerableFailures(availableCount - requiredCount))}${isSame ? ", the same as now" : ""}.`
@@ -158,8 +171,8 @@ export function describeMembershipImpact(currentConfig: ClusterConfig, facts: Co
 
 /** Says whether writes would continue during a rolling restart. */
 export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): string {
-  const { replicas, cuts, group } = facts;
-  const requests = group?.orders ?? [];
+  const { replicas, disconnectedLinks, membership } = facts;
+  const requests = membership?.requests ?? [];
   if (requests.some(({ kind }) => kind === "restarts")) return "A rolling restart was already requested.";
   if (requests.length > 0) return QUEUED_TEXT;
   if (config.rollingRestart === "safe" && waitsForController(facts)) return NO_CONTROLLER_TEXT;
@@ -169,7 +182,7 @@ export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): 
     return running.some((origin) =>
       rules.canFailOver(
         origin,
-        running.filter((id) => isConnected(cuts, origin, id)),
+        running.filter((id) => isConnected(disconnectedLinks, origin, id)),
       ),
     );
   };
@@ -179,7 +192,7 @@ export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): 
     !hasController(config) && ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
   const hasToWait = ids.some(
     (id) =>
-      countLargestGroup(excludeReplicas(voters, [id]), cuts) < ids.length - 1 &&
+      countLargestGroup(excludeReplicas(voters, [id]), disconnectedLinks) < ids.length - 1 &&
       !survivesWithout(restartRulesAmong(config, ids), id),
   );
   if (config.rollingRestart === "safe" && hasToWait) return "The restart will wait until more replicas are reachable.";

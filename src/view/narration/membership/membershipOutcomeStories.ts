@@ -25,8 +25,8 @@ import { describeWriteOutages } from "../writes/writeOutcomeText.ts";
 const ruleOn = (rule: keyof Rules) => ({ kind: "setRule", rule, on: true }) as const;
 
 /** The story for a removed replica that is still running and will never learn of its removal. */
-function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story | undefined {
-  const last = past.done.at(-1)?.command;
+function narrateDisruptiveReplica({ facts, config, history }: StoryContext): Story | undefined {
+  const last = history.executedCommands.at(-1)?.command;
   const disruptiveReplica = facts.replicas.find((replica) => {
     const isCampaigning = replica.role === "candidate" || replica.role === "preCandidate";
     return (
@@ -46,7 +46,7 @@ function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story 
         step: createKillButton(subjectId),
       }
     : {
-        explains: "writeOutage",
+        explainedFailures: "writeOutage",
         sentence,
         reason: "It keeps requesting votes, which forces the leader to step down each time.",
         question: "What if the members ignored it?",
@@ -55,10 +55,10 @@ function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story 
 }
 
 function narrateRejectedChange(
-  { past, health: { dead } }: StoryContext,
+  { history, health: { deadReplicas } }: StoryContext,
   { joining, leaving }: MembershipRequest,
 ): Story | undefined {
-  const refusal = past.events.findLast((event) => event.fact.kind === "changeRefused")?.fact;
+  const refusal = history.events.findLast((event) => event.fact.kind === "changeRefused")?.fact;
   if (refusal?.kind !== "changeRefused") return undefined;
   const { needed, voters, answering } = refusal;
   const reason = `The change needed ${spellNumber(needed)} of ${spellNumber(voters)} replicas, but only ${spellNumber(answering)} responded.`;
@@ -70,7 +70,7 @@ function narrateRejectedChange(
       step: createMembershipButton("Add it as a learner", ruleOn("learnersFirst"), { kind: "addReplica" }),
     };
   }
-  const [deadReplica] = dead;
+  const [deadReplica] = deadReplicas;
   return {
     sentence: "The leader rejected the membership change.",
     reason,
@@ -88,23 +88,23 @@ function suggestNextFault(
   if (stoppedLeaver !== undefined && health.leaders.length > 0) {
     const { replicaId: subjectId } = stoppedLeaver;
     return {
-      about: subjectId,
+      subjectId,
       question: `What if someone restarts ${nameOf(subjectId)}?`,
       step: createRestartButton(subjectId),
     };
   }
-  const victim = health.leaders[0] ?? health.alive[0];
+  const victim = health.leaders[0] ?? health.liveReplicas[0];
   return victim === undefined ? {} : { question: "What if one dies now?", step: createKillButton(victim.replicaId) };
 }
 
 function narrateCompletedChange(context: StoryContext, request: MembershipRequest): Story {
-  const { health, config, past } = context;
+  const { health, config, history } = context;
   const { total } = health;
   const { joining, leaving } = request;
   const tolerableFailuresOf = (voters: number) => voters - countRequiredReplicas(config, voters);
   const quorumText = describeRequiredReplicas(config, total);
   const next = suggestNextFault(context, request);
-  const lastCommand = past.done.findLast(({ command }) => command.kind !== "transfer")?.command;
+  const lastCommand = history.executedCommands.findLast(({ command }) => command.kind !== "transfer")?.command;
   if (lastCommand?.kind === "replaceReplica" && leaving.includes(lastCommand.replicaId)) {
     const reason = `A new replica has replaced ${nameOf(lastCommand.replicaId)} and has all the data.`;
     return {
@@ -133,8 +133,8 @@ function narrateCompletedChange(context: StoryContext, request: MembershipReques
 
 /** Says what clients saw of the rolling restart that finished with the event `end`. */
 function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Story {
-  const { past, health, config, losses, facts } = context;
-  const start = past.events.findLast(
+  const { history, health, config, losses, facts } = context;
+  const start = history.events.findLast(
     ({ fact, sequence }) =>
       sequence < end.sequence &&
       (fact.kind === "orderEnded" || (fact.kind === "commandDone" && fact.command.kind === "restartAll")),
@@ -156,18 +156,20 @@ export function narrateMembershipOutcome(
   context: StoryContext,
   narrateChange = narrateCompletedChange,
 ): Story | undefined {
-  const { facts, past, health, losses, config } = context;
-  if (facts.group?.orders.length !== 0 || losses.doomed > 0 || findRecentLoss(past) !== undefined) return undefined;
+  const { facts, history, health, losses, config } = context;
+  if (facts.membership?.requests.length !== 0 || losses.doomed > 0 || findRecentLoss(history) !== undefined)
+    return undefined;
   const isHealthy =
-    facts.cuts.length === 0 &&
+    facts.disconnectedLinks.length === 0 &&
     health.facts.replicas.every((replica) => canVote(replica) && !replica.conditions.refusesWrites);
   const disruptionStory = isHealthy ? narrateDisruptiveReplica(context) : undefined;
   if (disruptionStory !== undefined) return disruptionStory;
-  const end = past.events.findLast(({ fact }) => fact.kind === "orderEnded");
-  if (end?.fact.kind !== "orderEnded" || end.sequence < (past.done.at(-1)?.event.sequence ?? 0)) return undefined;
+  const end = history.events.findLast(({ fact }) => fact.kind === "orderEnded");
+  if (end?.fact.kind !== "orderEnded" || end.sequence < (history.executedCommands.at(-1)?.event.sequence ?? 0))
+    return undefined;
   const { order, how } = end.fact;
   if (hasLeader(config) && health.leaders.length !== 1) return undefined;
   if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
-  if (how !== "done" || !isHealthy || facts.travelled.scriptEnd !== undefined) return undefined;
+  if (how !== "done" || !isHealthy || facts.extent.scriptEnd !== undefined) return undefined;
   return order.kind === "members" ? narrateChange(context, order) : narrateCompletedRestart(context, end);
 }

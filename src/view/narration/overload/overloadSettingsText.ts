@@ -18,28 +18,34 @@ function describeRetries({ retries = 0, retryBackoff = ZERO, retryBudget }: Retr
 }
 
 /** The name of the setting and its new value. */
-export function describeOverloadSetting(command: OverloadCommand): { readonly thing: string; readonly value: string } {
+export function describeOverloadSetting(command: OverloadCommand): {
+  readonly settingName: string;
+  readonly value: string;
+} {
   switch (command.kind) {
     case "setRetries":
-      return { thing: "the retry policy", value: describeRetries(command) };
+      return { settingName: "the retry policy", value: describeRetries(command) };
     case "setLoadBalancing":
       return {
-        thing: "load balancing",
+        settingName: "load balancing",
         value: { nearest: "nearest replica", roundRobin: "round robin", random: "random replica" }[
           command.loadBalancing
         ],
       };
     case "setQueueTimeout":
       return {
-        thing: "the queue timeout",
+        settingName: "the queue timeout",
         value: command.queueTimeout === 0 ? "off" : formatDuration(command.queueTimeout),
       };
     case "setQueueOrder":
-      return { thing: "queue priority", value: command.queueOrder === "fifo" ? "first in, first out" : "reads last" };
+      return {
+        settingName: "queue priority",
+        value: command.queueOrder === "fifo" ? "first in, first out" : "reads last",
+      };
   }
 }
 
 export function describeOverloadCommand(command: OverloadCommand): string {
-  const { thing, value } = describeOverloadSetting(command);
-  return `Changed ${thing}: ${value}`;
+  const { settingName, value } = describeOverloadSetting(command);
+  return `Changed ${settingName}: ${value}`;
 }

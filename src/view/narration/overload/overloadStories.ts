@@ -20,7 +20,7 @@ export interface OverloadNarration extends Pick<Story, "sentence" | "reason" | "
 interface RecentLoad extends LoadCounts {
   readonly capacity: number;
   /** The number of queued requests whose clients have given up. */
-  readonly abandoned: number;
+  readonly abandonedCount: number;
 }
 
 function measureRecentLoad({ samples, queues }: LoadHistory): RecentLoad {
@@ -35,15 +35,16 @@ function measureRecentLoad({ samples, queues }: LoadHistory): RecentLoad {
     dropped: mean("dropped"),
     answered: mean("answered"),
     capacity: recent.at(-1)?.capacity ?? Number.POSITIVE_INFINITY,
-    abandoned: queues.reduce((sum, { abandoned }) => sum + abandoned, 0),
+    abandonedCount: queues.reduce((sum, { abandoned }) => sum + abandoned, 0),
   };
 }
 
-function explainLoad({ requests, attempts, capacity, dropped, abandoned }: RecentLoad): string | undefined {
+function explainLoad({ requests, attempts, capacity, dropped, abandonedCount }: RecentLoad): string | undefined {
   if (capacity === 0) return "No replica could process searches in the last second.";
-  if (abandoned === 0 && dropped > 0)
+  if (abandonedCount === 0 && dropped > 0)
     return "The replicas drop searches that have waited too long, and work on newer searches.";
-  if (abandoned === 0) return attempts > capacity ? "More searches arrive than the replicas can process." : undefined;
+  if (abandonedCount === 0)
+    return attempts > capacity ? "More searches arrive than the replicas can process." : undefined;
   const waste = "Replicas are working on searches whose clients have given up.";
   if (requests > capacity) return `The load is above capacity. ${waste}`;
   if (attempts > capacity) return `Retries keep the load above capacity. ${waste}`;
@@ -66,7 +67,7 @@ function hasCapacityLimit({ samples }: LoadHistory): boolean {
 
 function narrateFailure(load: RecentLoad, restartedIds: readonly ReplicaId[] | undefined): OverloadNarration {
   const amount = load.answered < load.requests / 2 ? "most" : "some";
-  const isMetastable = load.abandoned > 0 && load.requests <= load.capacity && load.attempts > load.capacity;
+  const isMetastable = load.abandonedCount > 0 && load.requests <= load.capacity && load.attempts > load.capacity;
   return {
     phase: "failing",
     sentence: `${restartedIds === undefined ? "Every replica is up" : describeReplicas(restartedIds, "back")}, but ${amount} searches fail.`,
@@ -84,7 +85,7 @@ export function narrateOverload(
   const load = measureRecentLoad(history);
   const isFallingBehind =
     history.samples.length >= RECENT_SECONDS && load.answered < Math.floor(load.requests * HEALTHY_ANSWER_FRACTION);
-  const isFailing = load.abandoned > 0 || isFallingBehind;
+  const isFailing = load.abandonedCount > 0 || isFallingBehind;
   const isLimited = hasCapacityLimit(history);
   // Whether the capacity is limited is known only from the first sample on.
   if (stoppedIds.length > 0 && history.samples.length > 0) {
@@ -103,7 +104,7 @@ export function narrateOverload(
       sentence: "There is no load to show.",
       reason: "No recent reads or searches have been measured.",
     };
-  if (!isLimited && load.abandoned === 0)
+  if (!isLimited && load.abandonedCount === 0)
     return {
       phase: "unlimited",
       sentence: isFailing ? "Searches fail, but not because of the load." : "This cluster has no capacity limit.",

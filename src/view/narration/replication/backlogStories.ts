@@ -25,7 +25,7 @@ export function hasBacklog(context: StoryContext, replica: ReplicaSummary): bool
 export function findBackloggedWrite(context: StoryContext, replica: ReplicaSummary): number | undefined {
   if (!isSlow(replica) || !hasBacklog(context, replica)) return undefined;
   const appliedUntil = context.facts.virtualNow - replica.lag;
-  return context.past.events.findLast(
+  return context.history.events.findLast(
     ({ at, fact }) =>
       fact.kind === "writeAcknowledged" &&
       fact.operation.kind === "put" &&
@@ -36,11 +36,11 @@ export function findBackloggedWrite(context: StoryContext, replica: ReplicaSumma
 
 /** The story after the user has restored the speed of a replica that had fallen behind. */
 export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
-  const { past, health, facts } = context;
-  const lastCommand = past.done.at(-1);
-  if (lastCommand?.command.kind !== "slow" || !lastCommand.isOwn) return undefined;
+  const { history, health, facts } = context;
+  const lastCommand = history.executedCommands.at(-1);
+  if (lastCommand?.command.kind !== "slow" || !lastCommand.isByUser) return undefined;
   const { replicaId } = lastCommand.command;
-  const replica = health.alive.find((candidate) => candidate.replicaId === replicaId);
+  const replica = health.liveReplicas.find((candidate) => candidate.replicaId === replicaId);
   const elapsed = facts.virtualNow - lastCommand.event.at;
   if (replica === undefined || isSlow(replica) || elapsed > CAUGHT_UP_STORY_TIME) return undefined;
   const lag = facts.lanes.samples.findLast(({ at }) => at < lastCommand.event.at)?.lag[slotOf(replicaId)] ?? 0;
@@ -49,7 +49,7 @@ export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
   const reason = `${replicaName} was about ${formatDuration(micros(lag))} behind when its speed was restored.`;
   if (hasBacklog(context, replica)) {
     return {
-      about: replicaId,
+      subjectId: replicaId,
       sentence: `${replicaName} is at normal speed ${elapsed < MAX_CATCH_UP_TIME ? "and catching up" : "but still behind"}.`,
       reason,
       ...suggestWaiting(context, "How long does catching up take?", "Watch its queue."),
@@ -57,7 +57,7 @@ export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
   }
   const target = (health.leaders[0] ?? replica).replicaId;
   return {
-    about: replicaId,
+    subjectId: replicaId,
     sentence: `${replicaName} is at normal speed and has caught up.`,
     reason,
     question: "What if the network fails instead?",

@@ -1,6 +1,6 @@
 /** Says whether followers have caught up with the leader. The usual lag of a write in flight does not count. */
 
-import { between, type Micros, seconds } from "../../../base/units.ts";
+import { type Micros, seconds, timeBetween } from "../../../base/units.ts";
 import { shownName } from "../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import type { StoryContext } from "../storyContext.ts";
@@ -19,7 +19,7 @@ export function isLagging({ config }: StoryContext, leader: ReplicaSummary, foll
 
 /** Returns undefined if every follower keeps up. */
 export function describeLaggingFollowers(context: StoryContext, leader: ReplicaSummary): string | undefined {
-  const laggingReplicas = context.health.alive.filter((replica) => isLagging(context, leader, replica));
+  const laggingReplicas = context.health.liveReplicas.filter((replica) => isLagging(context, leader, replica));
   return laggingReplicas.length === 0
     ? undefined
     : `${formatReplicaNames(laggingReplicas)} ${isOrAre(laggingReplicas)} behind the leader.`;
@@ -33,7 +33,7 @@ export function describeRestartedFollower(
   restartedAt: Micros,
 ): string {
   const replicaName = shownName(follower.replicaId);
-  const uptime = between(restartedAt, context.facts.virtualNow);
+  const uptime = timeBetween(restartedAt, context.facts.virtualNow);
   const isBehind = (follower.lagEntries > 0 && follower.lag >= uptime) || isLagging(context, leader, follower);
   if (!isBehind) return `${replicaName} is back and has caught up.`;
   return uptime < MAX_CATCH_UP_TIME

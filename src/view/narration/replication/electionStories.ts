@@ -15,7 +15,7 @@ import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { explainSplitVotes } from "./splitVotes.ts";
 
 function canElect(health: ClusterHealth): boolean {
-  return health.alive.some((replica) => canWinElection(health, replica));
+  return health.liveReplicas.some((replica) => canWinElection(health, replica));
 }
 
 /** The beginning of a sentence, such as "A leader needs two of three votes". */
@@ -25,7 +25,7 @@ function describeVotesNeeded({ majority, total }: ClusterHealth): string {
 
 function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" | "reason"> {
   const { health } = context;
-  const { alive, dead, total } = health;
+  const { liveReplicas, deadReplicas, total } = health;
   if (total === 1) {
     return {
       sentence: "Writes have stopped: the only replica cannot lead.",
@@ -33,13 +33,13 @@ function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" |
     };
   }
   const votesNeededText = describeVotesNeeded(health);
-  if (!hasElectionQuorum(health, alive)) {
+  if (!hasElectionQuorum(health, liveReplicas)) {
     return {
-      sentence: `Writes have stopped: ${spellNumber(dead.length)} of ${spellNumber(total)} replicas ${isOrAre(dead)} down.`,
-      reason: `${votesNeededText}, but only ${formatReplicaCount(alive.length)} ${isOrAre(alive)} left.`,
+      sentence: `Writes have stopped: ${spellNumber(deadReplicas.length)} of ${spellNumber(total)} replicas ${isOrAre(deadReplicas)} down.`,
+      reason: `${votesNeededText}, but only ${formatReplicaCount(liveReplicas.length)} ${isOrAre(liveReplicas)} left.`,
     };
   }
-  const voters = alive.filter(canVote);
+  const voters = liveReplicas.filter(canVote);
   if (!hasElectionQuorum(health, voters)) {
     const silentReplicas = health.facts.replicas.filter((replica) => !voters.includes(replica));
     return {
@@ -66,8 +66,8 @@ export function describeCandidates({ health }: StoryContext): string {
 }
 
 function narrateElection(context: StoryContext): Story {
-  const { dead } = context.health;
-  const isFirst = !context.past.events.some(({ fact }) => fact.kind === "becameLeader") && dead.length === 0;
+  const { deadReplicas } = context.health;
+  const isFirst = !context.history.events.some(({ fact }) => fact.kind === "becameLeader") && deadReplicas.length === 0;
   if (context.health.total === 1) {
     return {
       sentence: "The only replica is about to become leader.",
@@ -86,10 +86,10 @@ function narrateElection(context: StoryContext): Story {
   const electionText = isFirst ? "The replicas are electing their first leader." : reelection;
   return {
     sentence:
-      dead.length === 0
+      deadReplicas.length === 0
         ? electionText
         : pickFittingHeadline(
-            `${formatReplicaNames(dead)} ${isOrAre(dead)} down. The followers hold an election.`,
+            `${formatReplicaNames(deadReplicas)} ${isOrAre(deadReplicas)} down. The followers hold an election.`,
             electionText,
           ),
     ...(explainSlowVotes(context) ?? {
@@ -103,8 +103,8 @@ function narrateElection(context: StoryContext): Story {
 }
 
 /** Suggests promoting a replica manually when only corrupted logs prevent an election. */
-function suggestPromotion({ alive }: ClusterHealth): StorySuggestion {
-  const replicaId = alive.find(canVote)?.replicaId;
+function suggestPromotion({ liveReplicas }: ClusterHealth): StorySuggestion {
+  const replicaId = liveReplicas.find(canVote)?.replicaId;
   if (replicaId === undefined) return { note: "Only a leader can repair them, but none is healthy enough to lead." };
   return {
     question: "How can writes resume?",
@@ -116,7 +116,7 @@ function suggestPromotion({ alive }: ClusterHealth): StorySuggestion {
 /** Explains why there is no leader and how to restore writes. */
 export function narrateMissingLeader(context: StoryContext): Story {
   const { health } = context;
-  if (health.alive.length === 0) return narrateAllDown(context.facts, health.total);
+  if (health.liveReplicas.length === 0) return narrateAllDown(context.facts, health.total);
   if (canElect(health)) return narrateElection(context);
   const { sentence, reason } = explainBlockedElection(context);
   return {

@@ -41,7 +41,7 @@ export function suggestIsolatingLeader(
 ): StorySuggestion {
   const clientsToIsolate = getClientsToIsolate(replicaId, facts.clients);
   return {
-    about: replicaId,
+    subjectId: replicaId,
     question,
     step: createIsolateButton(replicaId, facts.clients),
     ...(clientsToIsolate.length === 0
@@ -52,7 +52,7 @@ export function suggestIsolatingLeader(
 
 /** The story while random faults or a script are driving the run. Undefined if neither is. */
 export function narrateAutomaticFaults({ facts }: StoryContext, sentence: string): Story | undefined {
-  if (facts.gameDay !== undefined) {
+  if (facts.randomFaults !== undefined) {
     return {
       sentence: "Random faults are being injected.",
       reason: "Each fault is repaired after a while.",
@@ -60,7 +60,7 @@ export function narrateAutomaticFaults({ facts }: StoryContext, sentence: string
       step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
     };
   }
-  if (facts.travelled.scriptEnd === undefined) return undefined;
+  if (facts.extent.scriptEnd === undefined) return undefined;
   return {
     sentence,
     reason: "A script is running, with more events to come.",
@@ -73,14 +73,14 @@ export function narrateAutomaticFaults({ facts }: StoryContext, sentence: string
 export function narrateMixedEmbeddings({ facts }: StoryContext): Story | undefined {
   const { embedding, clients } = facts;
   if (embedding === undefined) return undefined;
-  if (embedding.left > 0) {
+  if (embedding.remainingItems > 0) {
     return {
       sentence: "The products are being re-embedded one by one.",
       reason: "Old and new embeddings cannot be compared, so a search may miss products.",
       note: "Wait for re-embedding to finish.",
     };
   }
-  const first = clients.map(({ clientId }) => clientId).filter((id) => !embedding.second.includes(id));
+  const first = clients.map(({ clientId }) => clientId).filter((id) => !embedding.secondModelClients.includes(id));
   if (first.length === 0) return undefined;
   return {
     sentence: "The clients use two different embedding models.",
@@ -96,10 +96,13 @@ function nameRegion(name: string): string {
 }
 
 /** Names the region that writes wait for, and offers to isolate it. */
-function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId }: ReplicaSummary): Story | undefined {
+function narrateRegions(
+  { run, config, facts, history }: StoryContext,
+  { replicaId }: ReplicaSummary,
+): Story | undefined {
   const regionOf = (id: number | undefined) =>
     config.regions.find(({ replicas }) => replicas.some((replica) => replica === id));
-  const last = votersByDistance(run, replicaId, facts.group?.members.voters)[replicasToAcknowledge(config) - 1];
+  const last = votersByDistance(run, replicaId, facts.membership?.members.voters)[replicasToAcknowledge(config) - 1];
   const [leaderRegion, awaitedRegion] = [regionOf(replicaId), regionOf(last)];
   if (
     replicasToAcknowledge(config) < 2 ||
@@ -108,7 +111,7 @@ function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId 
     last === undefined
   )
     return undefined;
-  if (hasExecuted(past, isPartitionCommand)) return undefined;
+  if (hasExecuted(history, isPartitionCommand)) return undefined;
   const replicaName = nameOf(replicaId);
   const isNear = awaitedRegion === leaderRegion;
   const roundTripText = formatLatency(roundTrip(run.network, replicaId, last));
@@ -163,9 +166,9 @@ function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Sto
   };
 }
 
-function narrateSynchronous({ health, config, past }: StoryContext, leader: ReplicaSummary): Story {
-  const follower = health.alive.find((replica) => replica !== leader);
-  const hasKilled = hasExecuted(past, ({ kind }) => kind === "crash");
+function narrateSynchronous({ health, config, history }: StoryContext, leader: ReplicaSummary): Story {
+  const follower = health.liveReplicas.find((replica) => replica !== leader);
+  const hasKilled = hasExecuted(history, ({ kind }) => kind === "crash");
   return {
     sentence: `Every write waits for all ${formatReplicaCount(health.total)}.`,
     reason: "The slowest replica determines how long a client waits.",
@@ -177,21 +180,21 @@ function narrateSynchronous({ health, config, past }: StoryContext, leader: Repl
 
 /** Suggests the first experiment of the guided tour that the user has not tried. */
 function suggestExperiment(context: StoryContext, leader: ReplicaSummary): StorySuggestion & Pick<Story, "reason"> {
-  const { past, config } = context;
+  const { history, config } = context;
   const leaderName = nameOf(leader.replicaId);
   const reason = `${leaderName} waits for ${spellQuantity(replicasToAcknowledge(config) - 1, "follower")} before acknowledging a write.`;
-  if (!hasExecuted(past, ({ kind }) => kind === "crash")) {
+  if (!hasExecuted(history, ({ kind }) => kind === "crash")) {
     return {
-      reason: past.done.length === 0 ? "They run in this page. You can break them." : reason,
+      reason: history.executedCommands.length === 0 ? "They run in this page. You can break them." : reason,
       question: "What is lost if one dies?",
       step: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
     };
   }
-  if (!hasExecuted(past, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
+  if (!hasExecuted(history, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
     const step = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
-    return { about: leader.replicaId, reason, question: "What if it didn't?", step };
+    return { subjectId: leader.replicaId, reason, question: "What if it didn't?", step };
   }
-  if (!hasExecuted(past, isPartitionCommand))
+  if (!hasExecuted(history, isPartitionCommand))
     return { reason, ...suggestIsolatingLeader(context, leader, `What if ${leaderName} is isolated?`) };
   return {
     reason: `Only ${leaderName} accepts writes. The followers copy its log.`,
@@ -202,15 +205,15 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
 export function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
-  const { past, losses, config, facts, health } = context;
-  const lastCommand = past.done.at(-1);
+  const { history, losses, config, facts, health } = context;
+  const lastCommand = history.executedCommands.at(-1);
   if (lastCommand === undefined) return undefined;
   const last = lastCommand.command;
   if (last.kind === "setMode" || last.kind === "setQuorum") {
     return `A write now needs ${formatReplicaCount(replicasToAcknowledge(config))}.`;
   }
   if (last.kind === "restart") {
-    const restartedReplica = health.alive.find(({ replicaId }) => replicaId === last.replicaId);
+    const restartedReplica = health.liveReplicas.find(({ replicaId }) => replicaId === last.replicaId);
     if (restartedReplica !== leader)
       return restartedReplica && describeRestartedFollower(context, leader, restartedReplica, lastCommand.event.at);
     const hasLed = facts.lanes.leaderships.some(

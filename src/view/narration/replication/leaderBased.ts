@@ -32,7 +32,7 @@ import { narrateHealthyCluster } from "./healthyClusterStories.ts";
 function narrateLeadershipTransfer(context: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
   const [from, next] = [shownName(replicaId), shownName(to)];
   return {
-    explains: "writeOutage",
+    explainedFailures: "writeOutage",
     sentence: `Writes wait while ${from} transfers leadership to ${next}.`,
     reason: `${next} must catch up with ${from} and then win an election.`,
     ...suggestWaiting(context, "How long does that take?", "Watch the transfer."),
@@ -43,14 +43,15 @@ function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Sto
   const { health } = context;
   const subjectId = leader.replicaId;
   if (!isResponsive(leader))
-    return { about: subjectId, explains: "writeOutage", ...narratePausedLeader(context, leader) };
+    return { subjectId, explainedFailures: "writeOutage", ...narratePausedLeader(context, leader) };
   const reachableReplicas = findReachableReplicas(health, leader);
-  const isIsolated = !hasElectionQuorum(health, reachableReplicas) && reachableReplicas.length < health.alive.length;
+  const isIsolated =
+    !hasElectionQuorum(health, reachableReplicas) && reachableReplicas.length < health.liveReplicas.length;
   const explainedFailures = canAcknowledgeWrites(health, leader) ? "someFailures" : "writeOutage";
   if (isIsolated)
     return {
-      about: subjectId,
-      explains: explainedFailures,
+      subjectId,
+      explainedFailures,
       ...(narrateStaleAnswer(context, leader) ?? narrateIsolatedLeader(context, leader)),
     };
   const isChallenger = (replica: ReplicaSummary) => replica.term > leader.term && canWinElection(health, replica);
@@ -75,7 +76,7 @@ function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Sto
 
 export function narrateLeaderBasedCluster(context: StoryContext): Story {
   const [leader, next, ...otherLeaders] = context.health.leaders;
-  if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(context) };
+  if (leader === undefined) return { explainedFailures: "writeOutage", ...narrateMissingLeader(context) };
   if (leader.handsOverTo !== undefined && isResponsive(leader))
     return narrateLeadershipTransfer(context, leader, leader.handsOverTo);
   return next === undefined

@@ -15,19 +15,19 @@ const MIN_USEFUL_SPREAD = 1.1;
 /** Undefined unless the term before the newest candidate's ended without a leader, after its candidates had met. */
 export function explainSplitVotes({
   health,
-  past,
+  history,
   facts,
   config,
 }: StoryContext): (StorySuggestion & Pick<Story, "reason">) | undefined {
   const failedTerm = Math.max(...health.candidates.map(({ role, term }) => (role === "candidate" ? term - 1 : term)));
   const leaderTerms = facts.lanes.leaderships.flatMap(({ from, term }) => (from <= facts.virtualNow ? term : []));
   const failures = failedTerm - Math.max(0, ...leaderTerms);
-  const wasSplit = past.events.some(
+  const wasSplit = history.events.some(
     ({ fact }) =>
       fact.kind === "voteRefused" && fact.reason === "alreadyVoted" && !fact.preVote && fact.term === failedTerm,
   );
   // Without a majority, a single candidate would have failed too.
-  const couldWin = health.alive.some((replica) => canWinElection(health, replica));
+  const couldWin = health.liveReplicas.some((replica) => canWinElection(health, replica));
   if (failures < 1 || !wasSplit || !couldWin) return undefined;
   const count =
     failures === 1

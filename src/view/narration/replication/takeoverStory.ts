@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
-import { between } from "../../../base/units.ts";
+import { timeBetween } from "../../../base/units.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
@@ -15,12 +15,12 @@ export function narrateTakeover({ health, facts }: StoryContext): Story | undefi
   const { since, until, predecessor } = leader.takeover;
   const leaderName = nameOf(leader.replicaId);
   return {
-    about: leader.replicaId,
-    explains: "writeOutage",
+    subjectId: leader.replicaId,
+    explainedFailures: "writeOutage",
     sentence: `The new leader ${leaderName} does not accept writes yet.`,
     reason:
       predecessor === undefined
-        ? `The controller has appointed ${leaderName}, but its promotion takes ${formatDuration(between(since, until))}.`
+        ? `The controller has appointed ${leaderName}, but its promotion takes ${formatDuration(timeBetween(since, until))}.`
         : `${leaderName} won the election, but first waits for its silent predecessor ${nameOf(predecessor)} to time out.`,
     question: "What happens when the time is up?",
     step: createSkipButton({ endsAt: until }, facts.virtualNow),

@@ -12,7 +12,7 @@ const MAX_NAMED_CANDIDATES = 2;
 
 /** Undefined unless the last command reconnected replicas, and that made some of them skip terms. */
 export function explainTermJump(context: StoryContext): string | undefined {
-  const heal = context.past.done.at(-1);
+  const heal = context.history.executedCommands.at(-1);
   if (heal?.command.kind !== "heal" && heal?.command.kind !== "restore") return undefined;
   return explainFailedElections(context, heal.event) ?? explainMissedElections(context, heal.event);
 }
@@ -31,7 +31,7 @@ function explainMissedElections({ facts }: StoryContext, { at }: ClusterEvent): 
 
 /** Replicas without a majority keep starting elections, and the others adopt their term. */
 function explainFailedElections(
-  { past, facts, health }: StoryContext,
+  { history, facts, health }: StoryContext,
   { at, sequence }: ClusterEvent,
 ): string | undefined {
   const { leaderships } = facts.lanes;
@@ -39,17 +39,21 @@ function explainFailedElections(
   if (formerTerm === undefined) return undefined;
   const firstAttempts = new Map<ReplicaId, number>();
   let highest: number = formerTerm;
-  for (const event of past.events) {
+  for (const event of history.events) {
     if (event.sequence > sequence || event.source !== "replica" || event.fact.kind !== "electionStarted") continue;
     if (event.fact.preVote || event.fact.term <= formerTerm) continue;
     if (!firstAttempts.has(event.replicaId)) firstAttempts.set(event.replicaId, event.fact.term);
     highest = Math.max(highest, event.fact.term);
   }
   // One failed election is ordinary, and the jump has happened only once every replica has heard of it.
-  if (highest <= formerTerm + 1 || health.alive.length === 0 || health.alive.some(({ term }) => term < highest))
+  if (
+    highest <= formerTerm + 1 ||
+    health.liveReplicas.length === 0 ||
+    health.liveReplicas.some(({ term }) => term < highest)
+  )
     return undefined;
   const next = leaderships.find(({ from, term }) => term > formerTerm && from <= facts.virtualNow)?.term;
-  const reachedTerm = next ?? Math.max(...health.alive.map(({ term }) => term));
+  const reachedTerm = next ?? Math.max(...health.liveReplicas.map(({ term }) => term));
   // The election in the last term may yet be won.
   const candidates = [...firstAttempts].flatMap(([id, term]) => (term < reachedTerm ? id : []));
   if (reachedTerm < highest || candidates.length === 0) return undefined;
@@ -63,5 +67,7 @@ function explainFailedElections(
 /** Adds the explanation as a note to a story that does not give it as its reason. */
 export function withTermJump(story: Story, context: StoryContext): Story {
   const note = explainTermJump(context);
-  return note === undefined || note === story.reason || story.otherStep !== undefined ? story : { ...story, note };
+  return note === undefined || note === story.reason || story.alternativeButton !== undefined
+    ? story
+    : { ...story, note };
 }

@@ -13,7 +13,7 @@ import type { StoryContext } from "../storyContext.ts";
 import type { StoryButton } from "../storyTypes.ts";
 import { findWritableReplicas } from "../writes/writeAvailability.ts";
 import type { ClientExperience } from "./failingClientStories.ts";
-import { CRITICAL_DELAY_SHARE } from "./failureCauses.ts";
+import { CRITICAL_DELAY_FRACTION } from "./failureCauses.ts";
 
 const SHOW_QUEUES_BUTTON: StoryButton = { label: "Show the queues", action: { kind: "showDiagram", diagram: "load" } };
 
@@ -25,27 +25,27 @@ function isOverloaded(
   const queueDelay = inboxDepth * slowFactor * (cluster.processingCost + search);
   return (
     queueDelay >=
-    CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
+    CRITICAL_DELAY_FRACTION * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
   );
 }
 
 export function assessClientExperience(
-  { run, facts, health, past }: StoryContext,
+  { run, facts, health, history }: StoryContext,
   requests: RequestsFrame,
 ): ClientExperience {
   return {
     run,
     requests,
     now: facts.virtualNow,
-    changedAt: past.done.at(-1)?.event.at ?? ZERO,
+    changedAt: history.executedCommands.at(-1)?.event.at ?? ZERO,
     groups: [health],
-    hosts: health.alive.filter(isResponsive).map((replica) => ({
+    hosts: health.liveReplicas.filter(isResponsive).map((replica) => ({
       id: replica.replicaId,
       name: shownName(replica.replicaId),
       conditions: replica.conditions,
       isOverloaded: isOverloaded(run, replica),
     })),
     recovery: suggestFix(health, (healthAfter) => findWritableReplicas(healthAfter, "now").length > 0)?.step,
-    showQueues: supports("overload", run) ? SHOW_QUEUES_BUTTON : undefined,
+    showQueuesButton: supports("overload", run) ? SHOW_QUEUES_BUTTON : undefined,
   };
 }

@@ -21,7 +21,7 @@ export interface ClientExperience extends CauseInputs {
 interface FailingRequests {
   readonly kind: RequestKind;
   /** True if no request of this kind has succeeded recently. */
-  readonly isTotal: boolean;
+  readonly isTotalOutage: boolean;
   readonly cause: FailureCause | undefined;
 }
 
@@ -55,18 +55,18 @@ function assessRequests(experience: ClientExperience, kind: RequestKind): Failin
   return {
     kind,
     cause,
-    isTotal: lastSucceededAt === undefined || lastFailedAt - Math.max(lastSucceededAt, reactedAt) >= span,
+    isTotalOutage: lastSucceededAt === undefined || lastFailedAt - Math.max(lastSucceededAt, reactedAt) >= span,
   };
 }
 
-function isExplained({ explains }: Story, { isTotal, cause }: FailingRequests): boolean {
-  if (explains === undefined || cause?.kind === "bottleneck") return false;
-  if (explains === "strayRequests") return cause === undefined && !isTotal;
-  return explains !== "someFailures" || !isTotal;
+function isExplained({ explainedFailures }: Story, { isTotalOutage, cause }: FailingRequests): boolean {
+  if (explainedFailures === undefined || cause?.kind === "bottleneck") return false;
+  if (explainedFailures === "strayRequests") return cause === undefined && !isTotalOutage;
+  return explainedFailures !== "someFailures" || !isTotalOutage;
 }
 
 function narrateFailures({ run, recovery }: ClientExperience, failures: readonly FailingRequests[]): Story {
-  const total = failures.filter(({ isTotal }) => isTotal);
+  const total = failures.filter(({ isTotalOutage }) => isTotalOutage);
   // A list of the kinds that fail occasionally would keep changing.
   const worstFailures = total.length > 0 ? total : failures.slice(0, 1);
   const kinds = formatList(worstFailures.map(({ kind }) => kind));
@@ -77,10 +77,10 @@ function narrateFailures({ run, recovery }: ClientExperience, failures: readonly
       : "Part of the cluster is unavailable, and a request that depends on it can time out.";
   const step = cause?.step ?? recovery;
   return {
-    explains: "allFailures",
+    explainedFailures: "allFailures",
     sentence: `${total.length > 0 ? capitalize(kinds) : `Some ${kinds}`} are failing.`,
     reason: cause?.reason ?? symptom,
-    ...(cause?.more && { more: cause.more }),
+    ...(cause?.secondaryButton && { secondaryButton: cause.secondaryButton }),
     ...(step === undefined
       ? { note: "Try other settings, or undo the last change." }
       : { question: "What restores service?", step }),
@@ -92,16 +92,20 @@ export function putFailingClientsFirst(story: Story, experience: ClientExperienc
   const failures = REQUEST_KINDS.flatMap((kind) => assessRequests(experience, kind) ?? []);
   const unexplainedFailures = failures.filter((failure) => !isExplained(story, failure));
   const hasStoppedWrites =
-    story.explains === "writeOutage" &&
+    story.explainedFailures === "writeOutage" &&
     failures.some((failure) => failure.kind === "writes" && isExplained(story, failure));
   if (unexplainedFailures.length === 0 || hasStoppedWrites) return story;
   const failureStory = narrateFailures(experience, unexplainedFailures);
-  if (story.backlog !== undefined && unexplainedFailures.every(({ isTotal, cause }) => !isTotal && cause?.isSlowHost)) {
-    const sentence = pickFittingHeadline(`${story.backlog} ${failureStory.sentence}`, failureStory.sentence);
-    return { ...story, explains: "allFailures", sentence, reason: failureStory.reason };
+  if (
+    story.backlogText !== undefined &&
+    unexplainedFailures.every(({ isTotalOutage, cause }) => !isTotalOutage && cause?.isSlowHost)
+  ) {
+    const sentence = pickFittingHeadline(`${story.backlogText} ${failureStory.sentence}`, failureStory.sentence);
+    return { ...story, explainedFailures: "allFailures", sentence, reason: failureStory.reason };
   }
   // The operation in progress may be what the clients suffer from.
-  const { more } = story;
-  const canCancel = more?.action.kind === "give" && more.action.commands[0].kind === "cancelOrder";
-  return { ...failureStory, ...(canCancel && { more }) };
+  const { secondaryButton } = story;
+  const canCancel =
+    secondaryButton?.action.kind === "give" && secondaryButton.action.commands[0].kind === "cancelOrder";
+  return { ...failureStory, ...(canCancel && { secondaryButton }) };
 }

@@ -36,7 +36,7 @@ export interface CauseInputs {
   /** Ends a crash, a pause or a partition. Undefined if there is none. */
   readonly recovery: StoryButton | undefined;
   /** Undefined if this kind of cluster has no load diagram. */
-  readonly showQueues: StoryButton | undefined;
+  readonly showQueuesButton: StoryButton | undefined;
 }
 
 export interface FailureCause {
@@ -47,16 +47,16 @@ export interface FailureCause {
   readonly isSlowHost?: true;
   readonly reason: string;
   readonly step: StoryButton | undefined;
-  readonly more?: StoryButton | undefined;
+  readonly secondaryButton?: StoryButton | undefined;
 }
 
 /** A request meets a delay several times, so a delay of this share of its timeout can make it fail. */
-export const CRITICAL_DELAY_SHARE = 0.25;
+export const CRITICAL_DELAY_FRACTION = 0.25;
 
 function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly ReplicaSummary[] {
   if (kind === "writes") return [...findWritableReplicas(group, "now"), ...findWritableReplicas(group, "next")];
   const leaders = [undefined, ...listReplicaIds([...group.leaders, ...findWritableReplicas(group, "next")])];
-  return group.alive.filter(canVote).filter((replica) => {
+  return group.liveReplicas.filter(canVote).filter((replica) => {
     const reachable = listReplicaIds(findReachableReplicas(group, replica).filter(canVote));
     return leaders.some((leader) => group.rules.canRead(replica.replicaId, reachable, leader));
   });
@@ -75,8 +75,10 @@ function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: Req
         : `Too few replicas are available ${kind === "writes" ? "for a write quorum" : "to answer"}.`,
       step,
     };
-  const isIsolated = servingGroups.some(({ clients, cuts, replicas }) =>
-    clients.some(({ clientId }) => replicas.every(({ replicaId }) => !isConnected(cuts, clientId, replicaId))),
+  const isIsolated = servingGroups.some(({ clients, disconnectedLinks, replicas }) =>
+    clients.some(({ clientId }) =>
+      replicas.every(({ replicaId }) => !isConnected(disconnectedLinks, clientId, replicaId)),
+    ),
   );
   return isIsolated
     ? {
@@ -106,7 +108,7 @@ function createHostCause(
 }
 
 function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined {
-  const limit = CRITICAL_DELAY_SHARE * run.workload.clientTimeout;
+  const limit = CRITICAL_DELAY_FRACTION * run.workload.clientTimeout;
   if (run.cluster.diskSync >= limit)
     return {
       kind: "bottleneck",
@@ -134,15 +136,15 @@ function findSlowHostCause(hosts: readonly Host[]): FailureCause | undefined {
   return cause && { ...cause, isSlowHost: true };
 }
 
-function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCause | undefined {
+function findOverload({ hosts, recovery, showQueuesButton }: CauseInputs): FailureCause | undefined {
   const overloadedHosts = hosts.filter(({ isOverloaded }) => isOverloaded);
   if (overloadedHosts.length === 0) return undefined;
   return (
     findSlowHostCause(overloadedHosts) ?? {
       kind: "bottleneck",
       reason: "The cluster is overloaded: requests wait too long in its queues.",
-      step: recovery ?? showQueues,
-      more: recovery && showQueues,
+      step: recovery ?? showQueuesButton,
+      secondaryButton: recovery && showQueuesButton,
     }
   );
 }
@@ -155,7 +157,7 @@ function findSlowRefresh({ run: { cluster, workload } }: CauseInputs, kind: Requ
 }
 
 function findNetworkCause({ run: { network, workload }, hosts }: CauseInputs): FailureCause | undefined {
-  const limit = CRITICAL_DELAY_SHARE * workload.clientTimeout;
+  const limit = CRITICAL_DELAY_FRACTION * workload.clientTimeout;
   const links = [network.quality, ...network.overrides.map(({ quality }) => quality)];
   if (links.some(({ latency }) => meanLatency(latency) >= limit))
     return { kind: "bottleneck", reason: "The network is too slow for the clients' timeout.", step: undefined };

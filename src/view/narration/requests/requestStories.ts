@@ -1,7 +1,7 @@
 /** Stories about a client request that was rejected or returned a wrong answer. */
 
 import { nameOf } from "../../../base/ids.ts";
-import { after } from "../../../base/units.ts";
+import { addTime } from "../../../base/units.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config/config.ts";
 import type { MissedWrite } from "../../../model/protocol/requests/clientFrame.ts";
 import type { UserSearchHit } from "../../../model/protocol/requests/receipt.ts";
@@ -17,8 +17,8 @@ import { nameEarlierLossModes } from "../writes/modeResultText.ts";
 const MAX_WRITES_SINCE_REJECTION = 5;
 
 /** The story for a user's write that was sent to a follower and rejected. */
-export function narrateRejectedWrite({ past, facts }: StoryContext): Story | undefined {
-  const { events } = past;
+export function narrateRejectedWrite({ history, facts }: StoryContext): Story | undefined {
+  const { events } = history;
   const writeIndex = events.findLastIndex(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "write");
   const eventsSinceWrite = events.slice(writeIndex);
   const command = eventsSinceWrite[0]?.fact.kind === "commandDone" ? eventsSinceWrite[0].fact.command : undefined;
@@ -55,14 +55,14 @@ function describeLostHit({ name, fault }: UserSearchHit): readonly [sentence: st
 }
 
 /** The story for a lost write that affected the user's last search. `causeText` is appended to the reason. */
-export function narrateLossInSearch({ facts, past }: StoryContext, causeText?: string): Story | undefined {
+export function narrateLossInSearch({ facts, history }: StoryContext, causeText?: string): Story | undefined {
   const [search] = facts.searches;
   if (search?.latency === undefined) return undefined;
-  const answeredAt = after(search.askedAt, search.latency);
+  const answeredAt = addTime(search.askedAt, search.latency);
   const lostHit = [...search.neighbours, ...search.missing].find(({ isLost }) => isLost === true);
-  const last = past.done.at(-1);
+  const last = history.executedCommands.at(-1);
   if (lostHit === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
-  const lossEvent = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lostHit.id);
+  const lossEvent = history.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lostHit.id);
   const [sentence, acknowledgedText] = describeLostHit(lostHit);
   const mode = nameEarlierLossModes(facts);
   return {
@@ -73,12 +73,12 @@ export function narrateLossInSearch({ facts, past }: StoryContext, causeText?: s
 }
 
 /** The story for a read-your-writes anomaly: a client's search missed its own acknowledged write. */
-export function narrateMissedOwnWrite({ facts, config, past, run }: StoryContext): Story | undefined {
-  const client = facts.clients.find(({ missed }) => missed !== undefined);
-  if (client?.missed === undefined) return undefined;
-  const { deleted, id } = client.missed;
-  const lossEvent = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
-  const isLost = lossEvent !== undefined || !client.missed.behind;
+export function narrateMissedOwnWrite({ facts, config, history, run }: StoryContext): Story | undefined {
+  const client = facts.clients.find(({ missedWrite }) => missedWrite !== undefined);
+  if (client?.missedWrite === undefined) return undefined;
+  const { deleted, id } = client.missedWrite;
+  const lossEvent = history.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
+  const isLost = lossEvent !== undefined || !client.missedWrite.wasReplicaBehind;
   // Clients keep noticing what an earlier mode lost, which would look like a loss in the current mode.
   if (isLost && nameEarlierLossModes(facts) !== undefined) return undefined;
   const clientName = formatClientsByReplica([client], facts.clients);
@@ -88,22 +88,22 @@ export function narrateMissedOwnWrite({ facts, config, past, run }: StoryContext
   const sentence = deleted
     ? `${clientName} still ${findsOrFound} what it deleted.`
     : `${clientName} ${cannotOrCouldNot} find its own write.`;
-  const explanation = MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missed, config);
+  const explanation = MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missedWrite, config);
   // If the write is lost, do not suggest that a later search may find it.
   return lossEvent === undefined
-    ? { about: client.home, sentence, ...explanation }
-    : { about: client.home, sentence, reason: explanation.reason, ...suggestExplainingLoss(lossEvent) };
+    ? { subjectId: client.homeReplica, sentence, ...explanation }
+    : { subjectId: client.homeReplica, sentence, reason: explanation.reason, ...suggestExplainingLoss(lossEvent) };
 }
 
 type MissedWriteExplainer = (missedWrite: MissedWrite, config: ClusterConfig) => Omit<Story, "sentence">;
 
 /** Explains, for each kind of cluster, why a client missed its own write. */
 const MISSED_WRITE_EXPLAINERS: Readonly<Record<ClusterKind, MissedWriteExplainer>> = {
-  led: ({ by, behind, isUnsearchable }, { readPolicy, stalenessBound }) => {
+  led: ({ answeredBy, wasReplicaBehind, isUnsearchable }, { readPolicy, stalenessBound }) => {
     const reason = isUnsearchable
-      ? `${nameOf(by)} had the write, but had not refreshed its search index yet.`
-      : `${nameOf(by)} answered, but ${behind ? "did not have the write yet" : "no longer has the write"}.`;
-    if (readPolicy !== "any" || !behind) return { reason, note: "The next search may find it." };
+      ? `${nameOf(answeredBy)} had the write, but had not refreshed its search index yet.`
+      : `${nameOf(answeredBy)} answered, but ${wasReplicaBehind ? "did not have the write yet" : "no longer has the write"}.`;
+    if (readPolicy !== "any" || !wasReplicaBehind) return { reason, note: "The next search may find it." };
     const step = createCommandButton("Make searches wait", {
       kind: "setPolicy",
       readPolicy: "session",
@@ -111,10 +111,10 @@ const MISSED_WRITE_EXPLAINERS: Readonly<Record<ClusterKind, MissedWriteExplainer
     });
     return { reason, question: "What if searches waited for it?", step };
   },
-  leaderless: ({ by, outstamped }) => ({
-    reason: outstamped
-      ? `${nameOf(by)} has an older write with a later timestamp, because a clock was wrong.`
-      : `${nameOf(by)} answered, but had not received the write.`,
+  leaderless: ({ answeredBy, wasOutstamped }) => ({
+    reason: wasOutstamped
+      ? `${nameOf(answeredBy)} has an older write with a later timestamp, because a clock was wrong.`
+      : `${nameOf(answeredBy)} answered, but had not received the write.`,
     note: "The next search may find it.",
   }),
 };

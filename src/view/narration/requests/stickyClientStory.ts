@@ -19,7 +19,7 @@ export function narrateHeldClients(context: ControllerContext, leader: ReplicaSu
   const [leaderName, formerLeaderName] = [nameOf(leader.replicaId), nameOf(heldClient.replicaId)];
   if (heldClient.isReconnecting)
     return {
-      explains: explainedFailures,
+      explainedFailures,
       sentence: `${leaderName} is the leader, but ${isTotalOutage ? "no client has" : "not all clients have"} reconnected.`,
       reason: `Their connection to ${formerLeaderName} has closed. These clients wait longer after each failed attempt to reconnect.`,
       ...suggestWaiting(context, "When do they find the leader?", "Watch the clients."),
@@ -27,9 +27,11 @@ export function narrateHeldClients(context: ControllerContext, leader: ReplicaSu
   const replica = facts.replicas.find(({ replicaId }) => replicaId === heldClient.replicaId);
   const question = "What makes them move?";
   const step =
-    replica && !isResponsive(replica) ? createRecoverButton(replica) : facts.cuts.length > 0 && createHealButton();
+    replica && !isResponsive(replica)
+      ? createRecoverButton(replica)
+      : facts.disconnectedLinks.length > 0 && createHealButton();
   return {
-    explains: explainedFailures,
+    explainedFailures,
     sentence: `${leaderName} is the leader, but ${isTotalOutage ? "the" : "some"} clients stay with ${formerLeaderName}.`,
     reason: `These clients are sticky: they look for a new leader only when ${formerLeaderName} refuses them. Silence is not enough.`,
     ...(step ? { question, step } : suggestWaiting(context, question, `Watch ${formerLeaderName}.`)),

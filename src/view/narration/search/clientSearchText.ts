@@ -26,17 +26,17 @@ export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours
   }
 }
 
-function describeQuorumSearch({ coordinator, parts, wanted, waitedFor, answeredBy }: UserSearch): string {
+function describeQuorumSearch({ coordinator, parts, quorumSize, waitedFor, answeredBy }: UserSearch): string {
   if (coordinator === undefined) return "";
   const participantIds = parts.map(({ replicaId }) => replicaId);
   const coordinatorName = shownName(coordinator);
-  if (parts.length < wanted) {
-    return `${coordinatorName} asked all replicas and needed ${wanted} replies, but only ${formatNames(participantIds)} replied.`;
+  if (parts.length < quorumSize) {
+    return `${coordinatorName} asked all replicas and needed ${quorumSize} replies, but only ${formatNames(participantIds)} replied.`;
   }
   const openingText =
-    wanted === 1
+    quorumSize === 1
       ? `${coordinatorName} needed no other replica`
-      : `${coordinatorName} asked all replicas; the first ${wanted} to reply were ${formatNames(participantIds)}`;
+      : `${coordinatorName} asked all replicas; the first ${quorumSize} to reply were ${formatNames(participantIds)}`;
   if (answeredBy === undefined) return `${openingText}.`;
   const answerer = shownName(answeredBy);
   if (waitedFor !== undefined) {
@@ -74,14 +74,14 @@ function describeSingleReplicaSearch(
   }
 }
 
-function describeLeaderlessSearch({ sentTo, answeredBy, clientId, wanted }: UserSearch): string {
+function describeLeaderlessSearch({ sentTo, answeredBy, clientId, quorumSize }: UserSearch): string {
   const [first] = sentTo;
   if (first === undefined) return "";
   const askedText = `${shownName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : shownName(first)}`;
   if (answeredBy === undefined) return `${askedText}.`;
   if (!sentTo.includes(answeredBy)) return `${askedText}, which forwarded the search to ${shownName(answeredBy)}.`;
-  if (wanted === 1) return `${askedText}. ${shownName(answeredBy)} needed only one replica’s answer.`;
-  return `${askedText}. ${shownName(answeredBy)} asked all replicas, itself included, and merged the first ${wanted} answers.`;
+  if (quorumSize === 1) return `${askedText}. ${shownName(answeredBy)} needed only one replica’s answer.`;
+  return `${askedText}. ${shownName(answeredBy)} asked all replicas, itself included, and merged the first ${quorumSize} answers.`;
 }
 
 const REASONS: Readonly<Record<ClusterKind, (search: UserSearch, hasController: boolean) => string>> = {

@@ -12,7 +12,7 @@ import type { Story } from "../storyTypes.ts";
 /** Undefined unless an exact search is slower, and the read policy sends searches to a replica that is rebuilding. */
 export function narrateIndexRebuild({ health, facts, config, run }: StoryContext): Story | undefined {
   const needsLeader = onlyLeaderAnswers(config.readPolicy);
-  const replica = health.alive.find(
+  const replica = health.liveReplicas.find(
     (candidate) =>
       candidate.indexRebuild !== undefined &&
       isResponsive(candidate) &&
@@ -25,7 +25,7 @@ export function narrateIndexRebuild({ health, facts, config, run }: StoryContext
   if (exact <= indexedSearchTime) return undefined;
   const replicaName = nameOf(replicaId);
   return {
-    about: replicaId,
+    subjectId: replicaId,
     sentence: `${replicaName} is rebuilding its index, so its searches are slow.`,
     reason: `Until the index is ready, ${replicaName} scans every vector. A search takes ${formatDuration(exact)} instead of ${formatDuration(indexedSearchTime)}.`,
     question: "What happens when the index is ready?",

@@ -44,33 +44,33 @@ export interface PreviewContext {
   /** True if the user chose this replica instead of the one that the client would query. */
   readonly isReplicaChosen: boolean;
   /** True if the read policy makes the client wait for this replica. */
-  readonly waits: boolean;
+  readonly mustWait: boolean;
   /** Undefined while the client waits or no replica answers. */
   readonly answer: MarkedResults | undefined;
   /** The number of replicas whose answers a leaderless coordinator merges, if there are several. */
   readonly mergedCount?: number | undefined;
-  readonly behind: ReplicaLag | undefined;
+  readonly lag: ReplicaLag | undefined;
   /** A replica that has the correct answer, if the displayed answer is wrong or missing. */
-  readonly better: ReplicaId | undefined;
+  readonly correctReplicaId: ReplicaId | undefined;
 }
 
 interface Propagation {
   /** The replicas that replicate writes to `replica`. */
   readonly sources: (health: ClusterHealth, replica: ReplicaSummary) => readonly ReplicaSummary[];
   /** Describes writes that are not blocked but have not yet reached the replica `replicaName`. */
-  readonly notYet: (replicaName: string, lag: ReplicaLag) => string;
+  readonly describePending: (replicaName: string, lag: ReplicaLag) => string;
   /** True if one of these replicas can accept writes, now or after winning an election. */
-  readonly canSave: (health: ClusterHealth, replicas: readonly ReplicaSummary[]) => boolean;
+  readonly canWrite: (health: ClusterHealth, replicas: readonly ReplicaSummary[]) => boolean;
 }
 
 const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
   led: {
     sources: ({ leaders }) => leaders.slice(0, 1),
-    notYet: (replicaName, { entries, queued }) =>
+    describePending: (replicaName, { entries, queued }) =>
       queued === 0
         ? `${replicaName} has ${formatWriteCount(entries)} to apply.`
         : `${replicaName} awaits ${formatWriteCount(queued)}.`,
-    canSave: (health, replicas) =>
+    canWrite: (health, replicas) =>
       replicas.some(
         (replica) =>
           // A controller may take half a minute to appoint a leader, which is too long to wait for.
@@ -79,11 +79,12 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
       ),
   },
   leaderless: {
-    sources: ({ alive }, replica) => alive.filter((candidate) => candidate !== replica),
-    notYet: (replicaName, { entries }) => `${replicaName} lacks ${formatWriteCount(entries)}.`,
-    canSave: (health, replicas) =>
+    sources: ({ liveReplicas }, replica) => liveReplicas.filter((candidate) => candidate !== replica),
+    describePending: (replicaName, { entries }) => `${replicaName} lacks ${formatWriteCount(entries)}.`,
+    canWrite: (health, replicas) =>
       assessClientAvailability(health).some(
-        ({ best, canSave }) => canSave && replicas.some(({ replicaId }) => replicaId === best?.replicaId),
+        ({ bestCoordinator, canWrite }) =>
+          canWrite && replicas.some(({ replicaId }) => replicaId === bestCoordinator?.replicaId),
       ),
   },
 };
@@ -101,22 +102,26 @@ function describeMissingWrites(context: StoryContext, replica: ReplicaSummary, l
   if (!receivesWrites(context, replica)) return `${replicaName} is missing ${lagText}.`;
   if (!isResponsive(replica)) return `Paused ${replicaName} lacks ${lagText}.`;
   if (isSlow(replica)) return `Slow ${replicaName} lacks ${lagText}.`;
-  return PROPAGATION[kindOfCluster(context.config)].notYet(replicaName, lag);
+  return PROPAGATION[kindOfCluster(context.config)].describePending(replicaName, lag);
 }
 
 /** After a wrong or missing answer, suggests fixing the fault or looking at an up-to-date replica. */
-function suggestRepair(context: StoryContext, { better }: PreviewContext, replica?: ReplicaSummary): StorySuggestion {
+function suggestRepair(
+  context: StoryContext,
+  { correctReplicaId }: PreviewContext,
+  replica?: ReplicaSummary,
+): StorySuggestion {
   if (replica?.alive === false) return { step: createRestartButton(replica.replicaId) };
   if (replica?.conditions.paused === true) return { step: createResumeButton(replica.replicaId) };
-  if (better !== undefined) return { note: `${nameOf(better)}’s tab has the correct results.` };
-  if (context.facts.cuts.length > 0) return { step: createHealButton() };
-  return context.facts.playing ? { note: "Choose a tab to see that replica’s own data." } : { step: PLAY_BUTTON };
+  if (correctReplicaId !== undefined) return { note: `${nameOf(correctReplicaId)}’s tab has the correct results.` };
+  if (context.facts.disconnectedLinks.length > 0) return { step: createHealButton() };
+  return context.facts.isPlaying ? { note: "Choose a tab to see that replica’s own data." } : { step: PLAY_BUTTON };
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */
 function explainNoAnswer({ facts }: StoryContext, clientId: ClientId, replica: ReplicaSummary): string | undefined {
   if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
-  return isConnected(facts.cuts, clientId, replica.replicaId) ? undefined : "unreachable";
+  return isConnected(facts.disconnectedLinks, clientId, replica.replicaId) ? undefined : "unreachable";
 }
 
 /** The story when the client gets no answer, or the replica that the user chose is down. */
@@ -126,7 +131,7 @@ function narrateNoAnswer(context: StoryContext, preview: PreviewContext): Story 
     return { sentence, reason: "It cannot answer searches.", step: createRestartButton(preview.replicaId) };
   }
   const { clients, replicas } = context.facts;
-  const homeId = clients.find(({ clientId }) => clientId === preview.clientId)?.home;
+  const homeId = clients.find(({ clientId }) => clientId === preview.clientId)?.homeReplica;
   const replica = replicas.find(({ replicaId }) => replicaId === homeId);
   const sentence = `No answer for ${formatClientName(preview.clientId)}.`;
   const next = suggestRepair(context, preview, replica);
@@ -138,7 +143,7 @@ function narrateNoAnswer(context: StoryContext, preview: PreviewContext): Story 
   return {
     sentence,
     reason: `${nameOf(replica.replicaId)} is ${state}. After a timeout, the client tries another replica.`,
-    ...(secondaryButton === undefined ? {} : { more: secondaryButton }),
+    ...(secondaryButton === undefined ? {} : { secondaryButton }),
     ...next,
   };
 }
@@ -166,12 +171,11 @@ function narrateWrongAnswer(
   const replicaName = nameOf(replica.replicaId);
   const next = suggestRepair(context, preview, replica);
   if ([...marks].some((mark) => FIXED_BY_CATCH_UP.has(mark))) {
-    const { behind } = preview;
+    const { lag } = preview;
     const restore =
       isSlow(replica) && isResponsive(replica) && receivesWrites(context, replica) && offerNormalSpeed(context);
     return {
-      sentence:
-        behind === undefined ? `${replicaName} is missing a write.` : describeMissingWrites(context, replica, behind),
+      sentence: lag === undefined ? `${replicaName} is missing a write.` : describeMissingWrites(context, replica, lag),
       reason: preview.isReplicaChosen
         ? describeChosenResults(context, replica, "stale")
         : "The client sees stale results.",
@@ -186,7 +190,7 @@ function narrateWrongAnswer(
       reason: preview.isReplicaChosen
         ? describeChosenResults(context, replica, "wrong")
         : "The client will keep seeing wrong results.",
-      ...(preview.better === undefined
+      ...(preview.correctReplicaId === undefined
         ? { question: "Which guarantees still hold?", step: createGuaranteesButton() }
         : next),
     };
@@ -195,7 +199,7 @@ function narrateWrongAnswer(
     return {
       sentence: `${replicaName} has not refreshed yet.`,
       reason: "Until then, a write is not searchable.",
-      ...(context.facts.playing || !isResponsive(replica) ? next : { step: PLAY_BUTTON }),
+      ...(context.facts.isPlaying || !isResponsive(replica) ? next : { step: PLAY_BUTTON }),
     };
   }
   return {
@@ -208,12 +212,12 @@ function narrateWrongAnswer(
 /** True if the workload generates writes and some client can write through one of these replicas. */
 function isTakingWrites({ health, facts, run }: StoryContext, replicas: readonly ReplicaSummary[]): boolean {
   const canClientReach = facts.clients.some(({ clientId }) =>
-    replicas.some(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId)),
+    replicas.some(({ replicaId }) => isConnected(facts.disconnectedLinks, clientId, replicaId)),
   );
   return (
     canClientReach &&
     run.workload.writesPerSecond > 0 &&
-    PROPAGATION[kindOfCluster(run.cluster)].canSave(health, replicas)
+    PROPAGATION[kindOfCluster(run.cluster)].canWrite(health, replicas)
   );
 }
 
@@ -245,9 +249,10 @@ function suggestNextStep(context: StoryContext, replica: ReplicaSummary): StoryS
       question: "What about a newer write?",
       step: createSearchButton("Search for the newest write", replicaId, write),
     };
-  if (facts.cuts.length > 0) return suggestDuringPartition(context, replica);
+  if (facts.disconnectedLinks.length > 0) return suggestDuringPartition(context, replica);
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
-  const isAfterHeal = context.past.done.at(-1)?.command.kind === "heal" && facts.query.itemId !== undefined;
+  const isAfterHeal =
+    context.history.executedCommands.at(-1)?.command.kind === "heal" && facts.query.itemId !== undefined;
   return isAfterHeal
     ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closePanel" } } }
     : { question: `What if ${replicaName} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
@@ -258,7 +263,7 @@ function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, pr
   const isAhead = preview.answer?.marks.has("unconfirmed") === true;
   const sentence = `${replicaName}’s results are correct.`;
   const restoredSpeedStory = narrateRestoredSpeed(context);
-  if (restoredSpeedStory?.about === replica.replicaId && receivesWrites(context, replica))
+  if (restoredSpeedStory?.subjectId === replica.replicaId && receivesWrites(context, replica))
     return {
       sentence: restoredSpeedStory.sentence,
       reason: sentence,
@@ -268,7 +273,7 @@ function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, pr
     sentence,
     reason: isAhead
       ? "They include an unacknowledged write."
-      : preview.behind !== undefined &&
+      : preview.lag !== undefined &&
           (!receivesWrites(context, replica) || (isSlow(replica) && hasBacklog(context, replica)))
         ? "Its missing writes do not affect them."
         : "Every item in them is up to date.",
@@ -278,9 +283,9 @@ function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, pr
 
 /** Says whether the previewed results are correct and why, and suggests a next step. */
 export function narratePreview(context: StoryContext, preview: PreviewContext): Story {
-  const { replicaId: id, answer, waits, clientId } = preview;
+  const { replicaId: id, answer, mustWait, clientId } = preview;
   const replica = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
-  if (replica !== undefined && waits) {
+  if (replica !== undefined && mustWait) {
     return {
       sentence: `${nameOf(replica.replicaId)} makes ${formatClientName(clientId)} wait.`,
       reason: "It cannot satisfy the read policy yet.",

@@ -7,7 +7,7 @@ import type { MarkedResult } from "../../store/search/markedResults.ts";
 
 /** A note under a product. `value` is a price or name that follows the words in bold type. */
 interface ProductNote {
-  readonly words: string;
+  readonly label: string;
   readonly value?: string;
 }
 
@@ -23,22 +23,24 @@ export function formatProductValue(payload: ItemPayload): string {
   }
 }
 
-function describeStaleProduct({ item, now }: MarkedResult): ProductNote {
-  if (now === undefined) return { words: "stale" };
-  if (now.kind === "row" && item.payload.kind === "row")
-    return { words: now.text === item.payload.text ? "stale version" : "stale text" };
-  const [shownValue, currentValue] = [formatProductValue(item.payload), formatProductValue(now)];
+function describeStaleProduct({ item, current }: MarkedResult): ProductNote {
+  if (current === undefined) return { label: "stale" };
+  if (current.kind === "row" && item.payload.kind === "row")
+    return { label: current.text === item.payload.text ? "stale version" : "stale text" };
+  const [shownValue, currentValue] = [formatProductValue(item.payload), formatProductValue(current)];
   if (currentValue !== shownValue && currentValue !== "")
-    return { words: now.kind === "product" ? "now costs" : "is now", value: currentValue };
-  return now.name === item.payload.name ? { words: "stale description" } : { words: "renamed to", value: now.name };
+    return { label: current.kind === "product" ? "now costs" : "is now", value: currentValue };
+  return current.name === item.payload.name
+    ? { label: "stale description" }
+    : { label: "renamed to", value: current.name };
 }
 
-function describeLostUpdate({ item, now }: MarkedResult): ProductNote {
-  if (now === undefined) return { words: "its deletion was lost" };
-  const currentValue = formatProductValue(now);
+function describeLostUpdate({ item, current }: MarkedResult): ProductNote {
+  if (current === undefined) return { label: "its deletion was lost" };
+  const currentValue = formatProductValue(current);
   return currentValue !== "" && currentValue !== formatProductValue(item.payload)
-    ? { words: "lost:", value: currentValue }
-    : { words: "its latest update was lost" };
+    ? { label: "lost:", value: currentValue }
+    : { label: "its latest update was lost" };
 }
 
 /** The note for a product; undefined when the client sees its true state. */
@@ -46,26 +48,26 @@ export function getProductNote(product: MarkedResult): ProductNote | undefined {
   const { mark, isShown, isSubstitute, hasOlder } = product;
   switch (mark) {
     case undefined:
-      return isSubstitute ? { words: "shown instead" } : undefined;
+      return isSubstitute ? { label: "shown instead" } : undefined;
     case "missing":
-      return { words: hasOlder ? "missing: stale version here" : "missing here" };
+      return { label: hasOlder ? "missing: stale version here" : "missing here" };
     case "unsearchable":
-      if (!isShown) return { words: "here, but not yet searchable" };
-      return { words: product.now === undefined ? "deleted, but still searchable" : "update not yet searchable" };
+      if (!isShown) return { label: "here, but not yet searchable" };
+      return { label: product.current === undefined ? "deleted, but still searchable" : "update not yet searchable" };
     case "displaced":
-      return { words: "displaced" };
+      return { label: "displaced" };
     case "skipped":
-      return { words: "here, but the search missed it" };
+      return { label: "here, but the search missed it" };
     case "unconfirmed":
-      return { words: isShown ? "not acknowledged yet" : "hidden by a newer write" };
+      return { label: isShown ? "not acknowledged yet" : "hidden by a newer write" };
     case "outdated":
       return describeStaleProduct(product);
     case "ghost":
-      return { words: "was deleted" };
+      return { label: "was deleted" };
     case "atRisk":
-      return { words: "its latest write is at risk" };
+      return { label: "its latest write is at risk" };
     case "lost":
-      return isShown ? describeLostUpdate(product) : { words: "lost" };
+      return isShown ? describeLostUpdate(product) : { label: "lost" };
   }
 }
 

@@ -9,7 +9,7 @@ import type { ResultStory } from "../../store/search/searchPanelState.ts";
 import { formatSimilarity } from "./similarityText.ts";
 
 /** A result's place in the list behind its page. */
-export interface Listing {
+export interface ResultPosition {
   /** `merged` is a preview that combines several replicas or shards. */
   readonly source: "replica" | "merged" | "sent" | "unanswered";
   /** Set if the source is a replica. */
@@ -31,14 +31,14 @@ export interface VectorRow {
   readonly flag?: string | undefined;
   readonly vector: ScoredVector;
   /** The words after the similarity. */
-  readonly place: string;
+  readonly rankText: string;
 }
 
 export interface ResultExplanation {
   readonly rows: readonly VectorRow[];
   readonly story: ResultStory;
   /** The version that the source has or returned, if any. */
-  readonly held: Item | undefined;
+  readonly heldVersion: Item | undefined;
 }
 
 const VECTOR_FLAGS: Readonly<Record<VectorStatus, string | undefined>> = {
@@ -67,25 +67,25 @@ interface RankedVector extends ScoredVector {
 }
 
 function findSourceVector(
-  { source, replicaId, rank }: Listing,
-  { asked, copies }: ResultVectors,
+  { source, replicaId, rank }: ResultPosition,
+  { queryVector, copies }: ResultVectors,
 ): RankedVector | undefined {
-  if (rank !== undefined) return { ...asked, rank };
-  return source === "replica" ? copies.find((copy) => copy.replicaId === replicaId)?.held : undefined;
+  if (rank !== undefined) return { ...queryVector, rank };
+  return source === "replica" ? copies.find((copy) => copy.replicaId === replicaId)?.vector : undefined;
 }
 
 /** An exact search would have returned the item. */
-function isMissedByIndex({ rank, resultCount }: Listing, heldVector: RankedVector): boolean {
+function isMissedByIndex({ rank, resultCount }: ResultPosition, heldVector: RankedVector): boolean {
   return rank === undefined && heldVector.rank !== undefined && heldVector.rank <= resultCount;
 }
 
-function nameSubject({ replicaId }: Listing): string {
+function nameSubject({ replicaId }: ResultPosition): string {
   return replicaId === undefined ? "The search" : shownName(replicaId);
 }
 
-function narrateAbsence(position: Listing, { asked, latest }: ResultVectors): ResultStory {
+function narrateAbsence(position: ResultPosition, { queryVector, latest }: ResultVectors): ResultStory {
   const { source } = position;
-  const vector = source === "sent" ? asked : latest;
+  const vector = source === "sent" ? queryVector : latest;
   const sentences = {
     replica: `${nameSubject(position)} cannot find this item.`,
     merged: "The results lack this item.",
@@ -100,7 +100,7 @@ function narrateAbsence(position: Listing, { asked, latest }: ResultVectors): Re
   return { sentence: sentences[source], reason, isWrong: vector !== undefined && source === "replica" };
 }
 
-function narrateRank(position: Listing, heldVector: RankedVector, { latest }: ResultVectors): ResultStory {
+function narrateRank(position: ResultPosition, heldVector: RankedVector, { latest }: ResultVectors): ResultStory {
   const [subject, score] = [nameSubject(position), formatSimilarity(heldVector.score)];
   if (isMissedByIndex(position, heldVector)) {
     const reason = `A similarity of ${score} is enough for the results, but the index is approximate.`;
@@ -115,7 +115,7 @@ function narrateRank(position: Listing, heldVector: RankedVector, { latest }: Re
   return { sentence: HEADLINES[heldVector.item.payload.kind], reason, isWrong: false };
 }
 
-function narrateSourceVector(position: Listing, heldVector: RankedVector, vectors: ResultVectors): ResultStory {
+function narrateSourceVector(position: ResultPosition, heldVector: RankedVector, vectors: ResultVectors): ResultStory {
   const subjectAndVerb = `${nameSubject(position)} ${position.source === "sent" ? "used" : "uses"}`;
   const score = formatSimilarity(heldVector.score);
   const latestScoreText = vectors.latest === undefined ? score : formatSimilarity(vectors.latest.score);
@@ -158,31 +158,31 @@ function describeRank({ rank }: RankedVector): string {
 }
 
 function listResultRows(
-  position: Listing,
+  position: ResultPosition,
   heldVector: RankedVector | undefined,
-  { asked, latest }: ResultVectors,
+  { queryVector, latest }: ResultVectors,
 ): VectorRow[] {
-  const vector = heldVector ?? (position.source === "sent" ? asked : (latest ?? asked));
+  const vector = heldVector ?? (position.source === "sent" ? queryVector : (latest ?? queryVector));
   const { status, item } = vector;
   const rankText =
     heldVector === undefined || isMissedByIndex(position, heldVector) ? "not returned" : describeRank(heldVector);
   // A sent search may have been correct at its time.
   const flag = position.source === "sent" && status === "stale" ? "old" : VECTOR_FLAGS[status];
-  const result: VectorRow = { role: "result", name: item.payload.name, flag, vector, place: rankText };
+  const result: VectorRow = { role: "result", name: item.payload.name, flag, vector, rankText };
   if (status === "current" || latest === undefined) return [result];
   const name = LATEST_NAMES[status] ?? "Its current vector";
   // Its rank counts within one shard and at this moment, like a replica's.
   const latestRankText = position.source === "replica" ? describeRank(latest) : "";
-  return [result, { role: "latest", name, vector: latest, place: latestRankText }];
+  return [result, { role: "latest", name, vector: latest, rankText: latestRankText }];
 }
 
-export function explainResult(position: Listing, vectors: ResultVectors): ResultExplanation {
+export function explainResult(position: ResultPosition, vectors: ResultVectors): ResultExplanation {
   const heldVector = findSourceVector(position, vectors);
   const rows = listResultRows(position, heldVector, vectors);
   const { contrast } = vectors;
   if (contrast !== undefined)
-    rows.push({ role: "contrast", name: contrast.item.payload.name, vector: contrast, place: "for contrast" });
+    rows.push({ role: "contrast", name: contrast.item.payload.name, vector: contrast, rankText: "for contrast" });
   const story =
     heldVector === undefined ? narrateAbsence(position, vectors) : narrateSourceVector(position, heldVector, vectors);
-  return { rows, story, held: heldVector?.item };
+  return { rows, story, heldVersion: heldVector?.item };
 }

@@ -7,9 +7,9 @@ import type { Story } from "../storyTypes.ts";
 import { narratePreview, type PreviewContext } from "./previewStories.ts";
 
 /** True during an election, a failover or an outage, and after a loss. */
-function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: StoryContext): boolean {
-  const hasLoss = warnsOfLoss === true || losses.doomed > 0 || findRecentLoss(past) !== undefined;
-  return explains !== undefined || health.candidates.length > 0 || hasLoss;
+function isUrgent({ explainedFailures, warnsOfLoss }: Story, { health, losses, history }: StoryContext): boolean {
+  const hasLoss = warnsOfLoss === true || losses.doomed > 0 || findRecentLoss(history) !== undefined;
+  return explainedFailures !== undefined || health.candidates.length > 0 || hasLoss;
 }
 
 /** A wrong vector keeps the headline. There is no next step, because the vectors need the panel's full height. */
@@ -28,11 +28,12 @@ export function narrateSearch(context: StoryContext, preview: PreviewContext): S
   const { answer, isReplicaChosen } = preview;
   const yieldsToClusterStory =
     answer === undefined
-      ? !isReplicaChosen && clusterStory.explains === "writeOutage"
+      ? !isReplicaChosen && clusterStory.explainedFailures === "writeOutage"
       : !answer.isWrong && isUrgent(clusterStory, context);
   if (!yieldsToClusterStory) return searchStory;
   const { sentence, warnsOfLoss, step } = clusterStory;
   // During a partition, the search's own suggestion leads to a stale result. A what-if control does not fit below the panel.
-  const next = context.facts.cuts.length > 0 ? searchStory : step?.action.kind !== "again" && step && { step };
+  const next =
+    context.facts.disconnectedLinks.length > 0 ? searchStory : step?.action.kind !== "again" && step && { step };
   return { ...next, sentence, reason: searchStory.sentence, ...(warnsOfLoss && { warnsOfLoss }) };
 }

@@ -2,7 +2,7 @@
 
 import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
-import { between } from "../../../base/units.ts";
+import { timeBetween } from "../../../base/units.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
@@ -15,7 +15,7 @@ export function describePreview({
   clientId,
   replicaId,
   isReplicaChosen,
-  waits,
+  mustWait,
   answer,
   mergedCount,
 }: PreviewContext): string {
@@ -23,7 +23,7 @@ export function describePreview({
   if (replicaId === undefined) return `${client} would get no answer.`;
   const replica = shownName(replicaId);
   if (isReplicaChosen) return `${replica}’s own data.`;
-  if (waits) return `${client} would wait for ${replica}.`;
+  if (mustWait) return `${client} would wait for ${replica}.`;
   if (answer === undefined) return `${client} would get no answer.`;
   return `${client} would get this from ${replica}${mergedCount === undefined ? "" : `, which merges ${mergedCount} answers`}.`;
 }
@@ -34,13 +34,13 @@ export function describeShardReplies({ client, parts, outcome, askedAt, endedAt 
   if (outcome === "skipped") return `${name} had too many requests waiting.`;
   const answeredCount = parts.filter((part) => part.outcome === "answered").length;
   const timeoutSuffix =
-    outcome === "partial" ? `, and gave up on the rest after ${formatDuration(between(askedAt, endedAt))}` : "";
+    outcome === "partial" ? `, and gave up on the rest after ${formatDuration(timeBetween(askedAt, endedAt))}` : "";
   const noErrorSuffix = outcome === "whole" && answeredCount < parts.length ? ", but got no error" : "";
   return `${name} heard from ${answeredCount} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : noErrorSuffix}${timeoutSuffix}.`;
 }
 
 export interface AnswerVerdict {
-  readonly words: string;
+  readonly label: string;
   readonly tone: "correct" | "neutral" | "down" | "warning" | "lost";
 }
 
@@ -51,14 +51,14 @@ export function judgeAnswer(products: readonly MarkedResult[]): AnswerVerdict {
   const count = (marks: readonly SearchMark[]): number =>
     products.filter(({ mark }) => mark !== undefined && marks.includes(mark)).length;
   const lostCount = count(["lost"]);
-  if (lostCount > 0) return { words: `${lostCount} lost`, tone: "lost" };
+  if (lostCount > 0) return { label: `${lostCount} lost`, tone: "lost" };
   const faults = [
-    { word: "stale", total: count(STALE_MARKS) },
-    { word: "at risk", total: count(["atRisk"]) },
-    { word: "missed", total: count(["skipped", "displaced"]) },
+    { label: "stale", total: count(STALE_MARKS) },
+    { label: "at risk", total: count(["atRisk"]) },
+    { label: "missed", total: count(["skipped", "displaced"]) },
   ];
   const worstFault = faults.find(({ total }) => total > 0);
   return worstFault
-    ? { words: `${worstFault.total} ${worstFault.word}`, tone: "warning" }
-    : { words: "correct", tone: "correct" };
+    ? { label: `${worstFault.total} ${worstFault.label}`, tone: "warning" }
+    : { label: "correct", tone: "correct" };
 }

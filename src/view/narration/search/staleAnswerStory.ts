@@ -17,11 +17,11 @@ import type { StoryContext } from "../storyContext.ts";
 import type { Story } from "../storyTypes.ts";
 
 /** True if the partition made the answer wrong. The next refresh corrects unsearchable items even during a partition. */
-function isWrong({ truth, standing }: SearchComparison, answer: ReplicaAnswer): boolean {
+function isWrong({ trueNearest, latestItems }: SearchComparison, answer: ReplicaAnswer): boolean {
   const { alive, neighbours, unconfirmed = [], replaced = [], unsearchable = [] } = answer;
   if (!alive) return false;
   const hasOutdatedHit = neighbours.some(({ id, version }) => {
-    const knownItem = standing.find((item) => item.id === id);
+    const knownItem = latestItems.find((item) => item.id === id);
     if (knownItem === undefined || unsearchable.includes(id)) return false;
     const comparison = replaced.includes(id) ? -1 : compareVersions(version, knownItem.version);
     return comparison < 0 || (comparison === 0 && knownItem.deleted);
@@ -30,14 +30,15 @@ function isWrong({ truth, standing }: SearchComparison, answer: ReplicaAnswer): 
   // An item that awaits a refresh can also displace items that the replica has.
   const excusedIds =
     unsearchable.length === 0 ? unconfirmed : [...unconfirmed, ...unsearchable, ...(answer.unanswered ?? [])];
-  return hasOutdatedHit || truth.some((item) => isAbsent(item) && !excusedIds.includes(item.id));
+  return hasOutdatedHit || trueNearest.some((item) => isAbsent(item) && !excusedIds.includes(item.id));
 }
 
 /** True if a client asks the isolated `replica`, and the read policy is certain to let it answer. */
 function answersClient({ facts, config, health }: StoryContext, replica: ReplicaSummary): boolean {
   const unreachableReplicas = findUnreachableReplicas(health, replica);
   const connectedClients = facts.clients.filter(
-    ({ clientId, home }) => home === replica.replicaId && isConnected(facts.cuts, clientId, home),
+    ({ clientId, homeReplica }) =>
+      homeReplica === replica.replicaId && isConnected(facts.disconnectedLinks, clientId, homeReplica),
   );
   if (connectedClients.length === 0 || !canVote(replica)) return false;
   switch (effectiveReadPolicy(config)) {
@@ -47,7 +48,7 @@ function answersClient({ facts, config, health }: StoryContext, replica: Replica
       return (
         replica.role === "leader" &&
         connectedClients.some(({ clientId }) =>
-          unreachableReplicas.every(({ replicaId }) => !isConnected(facts.cuts, clientId, replicaId)),
+          unreachableReplicas.every(({ replicaId }) => !isConnected(facts.disconnectedLinks, clientId, replicaId)),
         )
       );
     case "quorum":
@@ -65,32 +66,37 @@ function answersClient({ facts, config, health }: StoryContext, replica: Replica
 
 /** Results are refreshed only while they are visible. They stay valid as long as no write can reach `replica`. */
 function isStillValid(
-  { facts, past, health }: StoryContext,
+  { facts, history, health }: StoryContext,
   replica: ReplicaSummary,
   { at }: SearchComparison,
 ): boolean {
   const reachableReplicas = findReachableReplicas(health, replica);
   const isFullyIsolated = findUnreachableReplicas(health, replica).every((outsider) =>
     reachableReplicas.every((insider) =>
-      facts.cuts.some(({ from, to }) => from === outsider.replicaId && to === insider.replicaId),
+      facts.disconnectedLinks.some(({ from, to }) => from === outsider.replicaId && to === insider.replicaId),
     ),
   );
   // During playback, results can be slightly newer than the last frame.
-  const isRewound = at > facts.virtualNow && facts.virtualNow < facts.travelled.end;
-  return isFullyIsolated && !isRewound && replica.lagEntries > 0 && past.done.every(({ event }) => event.at <= at);
+  const isRewound = at > facts.virtualNow && facts.virtualNow < facts.extent.end;
+  return (
+    isFullyIsolated &&
+    !isRewound &&
+    replica.lagEntries > 0 &&
+    history.executedCommands.every(({ event }) => event.at <= at)
+  );
 }
 
 export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummary): Story | undefined {
-  const { comparison, query, replicas, cuts } = context.facts;
+  const { comparison, query, replicas, disconnectedLinks } = context.facts;
   const { replicaId } = replica;
   if (query.vector === undefined || comparison === undefined) return undefined;
   if (!answersClient(context, replica) || !isStillValid(context, replica, comparison)) return undefined;
-  const answer = getAnswerViaReplica(comparison, { replicas, cuts, config: context.run }, replicaId);
+  const answer = getAnswerViaReplica(comparison, { replicas, disconnectedLinks, config: context.run }, replicaId);
   if (answer === undefined || !isWrong(comparison, answer)) return undefined;
   const replicaName = nameOf(replicaId);
   return {
-    explains: "someFailures",
-    about: replicaId,
+    explainedFailures: "someFailures",
+    subjectId: replicaId,
     sentence: `${replicaName} is serving stale data without knowing it.`,
     reason: "A stale (out-of-date) result looks exactly like a fresh one.",
     question: `What brings ${replicaName} up to date?`,

@@ -13,12 +13,18 @@ export function formatMachineNames(machines: readonly Pick<MachineSummary, "id">
 }
 
 /** Returns an empty string if every machine and the controller are available. */
-export function describeUnavailableMachines({ dead, paused, cutOff, machines, sharded }: ShardedStoryContext): string {
-  const isIsolated = ({ id, isUp }: MachineSummary) => isUp && cutOff.includes(id);
+export function describeUnavailableMachines({
+  deadMachines,
+  pausedMachines,
+  isolatedMachines,
+  machines,
+  sharded,
+}: ShardedStoryContext): string {
+  const isIsolated = ({ id, isUp }: MachineSummary) => isUp && isolatedMachines.includes(id);
   const groups = [
-    [dead, "down"],
+    [deadMachines, "down"],
     [machines.filter(isIsolated), "isolated"],
-    [paused.filter((machine) => !isIsolated(machine)), "paused"],
+    [pausedMachines.filter((machine) => !isIsolated(machine)), "paused"],
   ] as const;
   const phrases = groups.flatMap(([group, stateText]) =>
     group.length === 0 ? [] : `${formatMachineNames(group)} ${isOrAre(group)} ${stateText}`,

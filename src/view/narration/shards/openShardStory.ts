@@ -28,32 +28,32 @@ import { assessShardedExperience } from "./shardedClientExperience.ts";
 import { explainLeaderObstacle, explainStoppedShard, withNextTimeout } from "./shardedControllerStories.ts";
 import { narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
 
-type StorySummary = Pick<Story, "sentence" | "reason" | "explains" | "warnsOfLoss">;
+type StorySummary = Pick<Story, "sentence" | "reason" | "explainedFailures" | "warnsOfLoss">;
 
 /** A longer list of machines does not fit the story. */
 const MAX_LISTED_MACHINES = 6;
 
-function explainOutage(shard: number, health: ClusterHealth, { strength }: ShardFrame): string {
+function explainOutage(shard: number, health: ClusterHealth, { quorumHealth }: ShardFrame): string {
   if (health.facts.controller !== undefined) return explainStoppedShard(shard, health);
   const { metadata } = health.facts;
   if (metadata !== undefined) {
     const { leader, election } = metadata.group;
     if (leader === undefined) return `The metadata has no ${election ? "leader until an election ends" : "majority"}.`;
     if (acceptsClientWrites(health, "next")) return explainAwaitedExclusion(health, true);
-    if (health.alive.length > 0 && health.alive.every(({ conditions }) => conditions.lacksMetadata))
+    if (health.liveReplicas.length > 0 && health.liveReplicas.every(({ conditions }) => conditions.lacksMetadata))
       return "Its replicas cannot reach the metadata's leader.";
   }
   const obstacle = explainLeaderObstacle(shard, health);
   if (obstacle !== undefined) return obstacle;
   if (isUnreachableByClients(health)) return "No client can reach a replica that accepts writes.";
   if (acceptsClientWrites(health, "next")) return "The shard has yet to elect a leader.";
-  return strength.together < strength.needed
-    ? `The shard needs ${strength.needed} of its ${plural(strength.voters, "replica")} to work together.`
+  return quorumHealth.connectedVoters < quorumHealth.requiredVoters
+    ? `The shard needs ${quorumHealth.requiredVoters} of its ${plural(quorumHealth.voters, "replica")} to work together.`
     : "Too few of the shard’s replicas accept writes.";
 }
 
-function describeReplicas({ copies }: ShardFrame): string {
-  const hosts = copies
+function describeReplicas({ replicas }: ShardFrame): string {
+  const hosts = replicas
     .flatMap(({ machine, membership }) => (machine && membership !== "removed" ? machine : []))
     .sort((a, b) => a - b);
   if (hosts.length > MAX_LISTED_MACHINES) return `The shard has ${hosts.length} replicas.`;
@@ -61,18 +61,18 @@ function describeReplicas({ copies }: ShardFrame): string {
 }
 
 function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): StorySummary {
-  const { sharded, cluster, stuck } = context;
-  const name = `Shard ${shardName(sharded.shown)}`;
+  const { sharded, cluster, unwritableShards } = context;
+  const name = `Shard ${shardName(sharded.selectedShard)}`;
   const unavailableText = describeUnavailableMachines(context);
   const faults = unavailableText === "" ? "" : `${unavailableText}. `;
-  const { health } = stuck.find(({ shard }) => shard === sharded.shown) ?? {};
+  const { health } = unwritableShards.find(({ shard }) => shard === sharded.selectedShard) ?? {};
   if (health !== undefined) {
-    const reason = faults + explainOutage(sharded.shown, health, shardFrame);
-    return { explains: "writeOutage", sentence: `${name} cannot accept writes.`, reason };
+    const reason = faults + explainOutage(sharded.selectedShard, health, shardFrame);
+    return { explainedFailures: "writeOutage", sentence: `${name} cannot accept writes.`, reason };
   }
-  const risk = narrateIsolatedLeaders(context, sharded.shown);
+  const risk = narrateIsolatedLeaders(context, sharded.selectedShard);
   if (risk !== undefined)
-    return { explains: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
+    return { explainedFailures: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
   const delay = unavailableText === "" && shardFrame.unrepaired?.length ? explainSlowCatchUp(cluster) : undefined;
   const leadership = !hasLeader(cluster)
     ? shardFrame.metadata?.group.leader
@@ -93,7 +93,10 @@ function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): S
     : {
         sentence: delay === undefined ? leadership : `${name}: a replica is missing some writes.`,
         reason:
-          describeExclusion([assessShardHealth(sharded, sharded.shown, cluster, context.facts.clients)], true) ??
+          describeExclusion(
+            [assessShardHealth(sharded, sharded.selectedShard, cluster, context.facts.clients)],
+            true,
+          ) ??
           delay ??
           faults + describeReplicas(shardFrame),
       };
@@ -102,25 +105,30 @@ function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): S
 /** Undefined if the frame has no such shard. */
 export function narrateOpenShard(context: ShardedStoryContext, config: RunConfig): Story | undefined {
   const { sharded } = context;
-  const shardFrame = sharded.shards[sharded.shown];
+  const shardFrame = sharded.shards[sharded.selectedShard];
   if (shardFrame === undefined) return undefined;
   const { fault, group } = summarizeController(sharded) ?? {};
   const summary = summarizeShard(context, shardFrame);
   const story: Story = {
     ...summary,
-    ...(group && fault === "noMajority" && summary.explains !== "writeOutage" && { note: explainLostMajority(group) }),
+    ...(group &&
+      fault === "noMajority" &&
+      summary.explainedFailures !== "writeOutage" && { note: explainLostMajority(group) }),
     question: "What are the other shards doing?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
-  const clientsFirstStory = putFailingClientsFirst(story, assessShardedExperience(context, config, sharded.shown));
+  const clientsFirstStory = putFailingClientsFirst(
+    story,
+    assessShardedExperience(context, config, sharded.selectedShard),
+  );
   const failureOverride = clientsFirstStory.sentence !== story.sentence && {
-    ...(clientsFirstStory.explains && { explains: clientsFirstStory.explains }),
-    sentence: `Shard ${shardName(sharded.shown)}: ${clientsFirstStory.sentence.toLowerCase()}`,
+    ...(clientsFirstStory.explainedFailures && { explainedFailures: clientsFirstStory.explainedFailures }),
+    sentence: `Shard ${shardName(sharded.selectedShard)}: ${clientsFirstStory.sentence.toLowerCase()}`,
     reason: clientsFirstStory.reason,
   };
   return withNextTimeout(
     withRestartProgress({ ...story, ...failureOverride }, sharded.restarts),
     context,
-    sharded.shown,
+    sharded.selectedShard,
   );
 }

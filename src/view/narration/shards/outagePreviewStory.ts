@@ -4,7 +4,7 @@ import { capitalize, plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
 import { listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
-import type { SupposedChange } from "../../../model/protocol/controller/controllerPrediction.ts";
+import type { HypotheticalChange } from "../../../model/protocol/controller/controllerPrediction.ts";
 import { type MachineId, machineName, shardName } from "../../../model/protocol/shards/shards.ts";
 import { describeControllerFault } from "../../store/controller/controllerStatusText.ts";
 import { formatList } from "../../store/format.ts";
@@ -21,7 +21,10 @@ import {
 } from "./shardAvailability.ts";
 import { predictRepairs } from "./shardRepairText.ts";
 
-function explainControllerStop(sharded: ShardedStoryContext["sharded"], change: SupposedChange): string | undefined {
+function explainControllerStop(
+  sharded: ShardedStoryContext["sharded"],
+  change: HypotheticalChange,
+): string | undefined {
   const controller = summarizeController(sharded);
   if (controller === undefined) {
     const group = supposeShardedController(sharded, change).shards[0]?.metadata?.group;
@@ -31,7 +34,7 @@ function explainControllerStop(sharded: ShardedStoryContext["sharded"], change: 
     return `The controller ${describeControllerFault(controller.fault)}, so it could not react.`;
   if (summarizeController(supposeShardedController(sharded, change))?.fault === "noMajority")
     return "The controller would lose its majority too, so it could not react.";
-  return `Too few in-sync replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
+  return `Too few in-sync replicas would be ${sharded.disconnectedLinks.length === 0 ? "left" : "reachable"}.`;
 }
 
 /** Returns undefined unless the user is previewing a failure. */
@@ -39,26 +42,26 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
   const { facts, sharded, cluster } = context;
   const death = predictOutage(sharded, cluster, facts.clients, facts.previewedChange);
   if (death === undefined) return undefined;
-  const { machines, zone, fates, seconds } = death;
+  const { machines, zone, impacts, secondFailures } = death;
   const [machine, ...otherMachines] = machines;
   if (machine === undefined) return undefined;
   const name = machineName(machine);
   const failureText = zone === undefined ? `${name} dies` : `zone ${zone} fails`;
   const repairForecast = facts.config && predictRepairs(sharded, facts.config, machines);
-  const isRepaired = repairForecast?.isComplete === true && repairForecast.newCopies.length > 0;
+  const isRepaired = repairForecast?.isComplete === true && repairForecast.replacements.length > 0;
   // A shard that is holding an election would recover by itself, so it does not count as already stopped.
-  const alreadyStopped = context.stuck.flatMap(({ shard, health }) =>
+  const alreadyStopped = context.unwritableShards.flatMap(({ shard, health }) =>
     acceptsClientWrites(health, "next") ? [] : [shard],
   );
-  const newlyStopped = listStoppedShards(fates).filter((shard) => !alreadyStopped.includes(shard));
+  const newlyStopped = listStoppedShards(impacts).filter((shard) => !alreadyStopped.includes(shard));
   const alreadyStoppedText =
     alreadyStopped.length === 0
       ? ""
       : `${capitalize(spellQuantity(alreadyStopped.length, "shard has", "shards have"))} already stopped.`;
-  const elect = fates.flatMap((impact, shard) => (impact === "elects" ? [shardName(shard)] : []));
+  const elect = impacts.flatMap((impact, shard) => (impact === "elects" ? [shardName(shard)] : []));
   const electionText =
     elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${formatList(elect)} elect new leaders.`;
-  const waitingCount = fates.filter(
+  const waitingCount = impacts.filter(
     (impact) => impact === "appoints" || impact === "adapts" || impact === "pauses",
   ).length;
   const metadata = sharded.shards[0]?.metadata;
@@ -71,14 +74,14 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
           ? "The metadata needs a new leader."
           : "They resume once their quorums shrink.";
   const resumption = waitingCount > 0 && newlyStopped.length === 0 ? resume : "";
-  const fatalSecondCount = seconds.filter((candidate) => candidate.stopped.length > 0).length;
+  const fatalSecondCount = secondFailures.filter((candidate) => candidate.stoppedShards.length > 0).length;
   const second =
-    newlyStopped.length > 0 || seconds.length === 0 || alreadyStopped.length > 0
+    newlyStopped.length > 0 || secondFailures.length === 0 || alreadyStopped.length > 0
       ? ""
-      : `A second failure${isRepaired ? ` within ${formatDuration(repairForecast.healAfter)}` : ""} stops writes in ${fatalSecondCount} of ${seconds.length} cases.`;
+      : `A second failure${isRepaired ? ` within ${formatDuration(repairForecast.repairDelay)}` : ""} stops writes in ${fatalSecondCount} of ${secondFailures.length} cases.`;
   const afterRepairText =
     isRepaired && second === "" && alreadyStoppedText === ""
-      ? `Rebuilding starts after ${formatDuration(repairForecast.healAfter)}${hasController(cluster) ? " or more" : ""}.`
+      ? `Rebuilding starts after ${formatDuration(repairForecast.repairDelay)}${hasController(cluster) ? " or more" : ""}.`
       : "";
   const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
@@ -91,7 +94,7 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
     ...otherMachines.map(crash),
     ...members,
   );
-  const tooFewText = `Too few replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
+  const tooFewText = `Too few replicas would be ${sharded.disconnectedLinks.length === 0 ? "left" : "reachable"}.`;
   const summaryText =
     newlyStopped.length === 0
       ? "Its shards have replicas elsewhere."
@@ -101,7 +104,7 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
     sentence:
       newlyStopped.length === 0
         ? `If ${failureText}, ${waitingCount > 0 ? `writes to ${plural(waitingCount, "shard")} pause` : unharmedText}.`
-        : listStoppedShards(fates).length === sharded.shards.length
+        : listStoppedShards(impacts).length === sharded.shards.length
           ? pickFittingHeadline(`If ${failureText}, all writes stop.`, "All writes would stop.")
           : pickFittingHeadline(
               `If ${failureText}, writes to ${formatList(newlyStopped.map(shardName))} stop.`,

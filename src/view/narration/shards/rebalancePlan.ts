@@ -3,7 +3,7 @@
 import { MAX_REPLICAS, replicaId, slotOf } from "../../../base/ids.ts";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
-import { isStaying } from "../../../model/protocol/shards/healing.ts";
+import { remainsInShard } from "../../../model/protocol/shards/healing.ts";
 import {
   computeTargetPlacement,
   estimateMovesByStrategy,
@@ -28,17 +28,17 @@ export type ReplacementReplica = Pick<ReplicaMove, "shard" | "from" | "to">;
 /** The effects of adding or removing one machine. */
 export interface RebalancePlan {
   readonly machine: MachineId;
-  readonly joins: boolean;
+  readonly isJoining: boolean;
   /** The replicas that would move because of the change. */
   readonly moves: readonly ReplicaMove[];
   /** The missing replicas that would be rebuilt on the new machine. */
-  readonly takes: readonly ReplacementReplica[];
+  readonly replacements: readonly ReplacementReplica[];
   /** The shard settings afterwards, including the new machine's zone. */
   readonly config: ShardsConfig;
   /** The total number of replicas in the cluster. */
-  readonly copies: number;
+  readonly totalReplicas: number;
   /** How many replicas would move under each placement strategy. The value is an average for strategies not in use. */
-  readonly moved: Readonly<Record<Placement, number>>;
+  readonly movesByStrategy: Readonly<Record<Placement, number>>;
 }
 
 /** True if the machine is not already leaving and the others have capacity for all replicas. */
@@ -63,11 +63,11 @@ export function canAddMachine({
 
 /** Returns a test for whether a replica can move between two machines. `joiningId` is a machine about to be added. */
 function createReachabilityCheck(
-  { machines, cuts, groups }: ShardedClusterFrame,
+  { machines, disconnectedLinks, groups }: ShardedClusterFrame,
   joiningId: MachineId | undefined,
 ): Reachability {
   const runningIds = new Set(machines.filter(({ isUp }) => isUp).map(({ id }) => id));
-  const blockedLinkKeys = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+  const blockedLinkKeys = new Set(disconnectedLinks.map(({ from, to }) => `${from} ${to}`));
   const sideToJoinIds = sideToJoin(
     groups,
     machines.map(({ id }) => id),
@@ -86,10 +86,10 @@ function createReachabilityCheck(
 
 /** Maps each replica that is staying in its shard to its machine. */
 function buildPlacementTable({ shards, rebuilds }: ShardedClusterFrame): PlacementTable {
-  return shards.map(({ copies }, shard) => {
+  return shards.map(({ replicas }, shard) => {
     const rebuild = rebuilds.find((candidate) => candidate.shard === shard);
-    return copies.map(({ machine, membership }, slot) =>
-      isStaying(replicaId(slot + 1), membership, rebuild) ? machine : undefined,
+    return replicas.map(({ machine, membership }, slot) =>
+      remainsInShard(replicaId(slot + 1), membership, rebuild) ? machine : undefined,
     );
   });
 }
@@ -104,8 +104,8 @@ export function getPlacementState(sharded: ShardedClusterFrame, joiningId?: Mach
     moves,
     missing,
     rebuilds,
-    leads: shards.map(({ copies, leader }) => leader && copies[slotOf(leader)]?.machine),
-    reaches: createReachabilityCheck(sharded, joiningId),
+    leaderMachines: shards.map(({ replicas, leader }) => leader && replicas[slotOf(leader)]?.machine),
+    canReach: createReachabilityCheck(sharded, joiningId),
   };
 }
 
@@ -128,10 +128,10 @@ export function planRebalance(
   config: RunConfig,
   previewedChange: HypotheticalChange | undefined,
 ): RebalancePlan | undefined {
-  if (previewedChange === undefined || previewedChange.what === "dies" || previewedChange.what === "dark")
+  if (previewedChange === undefined || previewedChange.kind === "dies" || previewedChange.kind === "dark")
     return undefined;
   const idsBefore = sharded.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
-  const isJoining = previewedChange.what === "joins";
+  const isJoining = previewedChange.kind === "joins";
   if (isJoining && !canAddMachine(sharded)) return undefined;
   const machine = isJoining ? replicaId(sharded.lastMachine + 1) : previewedChange.machine;
   const idsAfter = isJoining ? [...idsBefore, machine] : idsBefore.filter((id) => id !== machine);
@@ -139,21 +139,21 @@ export function planRebalance(
   if (isJoining ? idsAfter.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine))
     return undefined;
   const state = getPlacementState(sharded, isJoining ? machine : undefined);
-  const { table, leads } = state;
-  const { moves: currentMoves, cuts, groups, rebuilds } = sharded;
+  const { table, leaderMachines } = state;
+  const { moves: currentMoves, disconnectedLinks, groups, rebuilds } = sharded;
   const missing = sharded.missing.map(({ givenUpAt: _, ...replica }) => replica);
   const machineKeys = sharded.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
-  const moveKeys = currentMoves.map(({ shard, copy, to, phase }) => [shard, copy, to, phase]);
+  const moveKeys = currentMoves.map(({ shard, replica, to, phase }) => [shard, replica, to, phase]);
   const key = JSON.stringify([
     config.seed,
     isJoining,
     machine,
     table,
-    leads,
+    leaderMachines,
     sharded.config,
     machineKeys,
     moveKeys,
-    cuts,
+    disconnectedLinks,
     groups,
     missing,
     rebuilds,
@@ -161,7 +161,7 @@ export function planRebalance(
   if (cachedPlan?.key === key) return cachedPlan.plan;
   const running = sharded.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
   const settings = isJoining ? withMachine(sharded.config, machine, running) : sharded.config;
-  const options = { ...settings, seed: config.seed, copies: replicaCount };
+  const options = { ...settings, seed: config.seed, replicaCount };
   const machines = state.machines.map((candidate) => ({
     ...candidate,
     isLeaving: candidate.isLeaving || (!isJoining && candidate.id === machine),
@@ -176,9 +176,11 @@ export function planRebalance(
       const to = targetTable[shard]?.[slot] ?? from;
       // A replica that has already stopped for a move always completes that move.
       const isKnown = currentMoves.some(
-        (move) => move.shard === shard && slotOf(move.copy) === slot && (move.to === to || move.phase === "stopped"),
+        (move) => move.shard === shard && slotOf(move.replica) === slot && (move.to === to || move.phase === "stopped"),
       );
-      return to === from || isKnown ? [] : [{ shard, copy: replicaId(slot + 1), from, to, phase: "waits", done: 0 }];
+      return to === from || isKnown
+        ? []
+        : [{ shard, replica: replicaId(slot + 1), from, to, phase: "waits", fractionDone: 0 }];
     }),
   );
   const movesByStrategy = {
@@ -187,12 +189,12 @@ export function planRebalance(
   };
   const plan = {
     machine,
-    joins: isJoining,
+    isJoining,
     moves,
-    takes: replacements,
+    replacements,
     config: settings,
-    copies: table.length * replicaCount,
-    moved: movesByStrategy,
+    totalReplicas: table.length * replicaCount,
+    movesByStrategy,
   };
   cachedPlan = { key, plan };
   return plan;

@@ -21,25 +21,25 @@ const SHARDS_UNCHANGED_TEXT = "Every item stays in the same shard.";
 export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext): Story | undefined {
   const plan = facts.config && planRebalance(sharded, facts.config, facts.previewedChange);
   if (plan === undefined) return undefined;
-  const { joins, machine, moves, takes } = plan;
+  const { isJoining, machine, moves, replacements } = plan;
   const name = machineName(machine);
   const ids = sharded.machines.map(({ id }) => id);
   const sideToJoinIds = sideToJoin(sharded.groups, ids);
-  const joinsPartitioned = joins && sideToJoinIds.length < sharded.machines.length;
+  const joinsPartitioned = isJoining && sideToJoinIds.length < sharded.machines.length;
   const movesText = formatMoveCount(moves.length, sharded.moves.length > 0 ? "more " : "");
-  const replacementText = `it takes ${spellQuantity(takes.length, "missing replica")}`;
-  const command = joins ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
+  const replacementText = `it takes ${spellQuantity(replacements.length, "missing replica")}`;
+  const command = isJoining ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
   return {
-    sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${takes.length > 0 ? replacementText : movesText}.`,
+    sentence: `If ${isJoining ? "a machine joins" : `${name} leaves`}, ${replacements.length > 0 ? replacementText : movesText}.`,
     reason: joinsPartitioned
       ? `The network is partitioned. The machine joins the side with ${formatList(sideToJoinIds.map(machineName))}.`
-      : takes.length > 0
+      : replacements.length > 0
         ? `Missing replicas are rebuilt first. ${moves.length === 0 ? "No other replica moves" : `In addition, ${movesText}`}.`
         : moves.length === 0
           ? "Every machine keeps its replicas."
           : SHARDS_UNCHANGED_TEXT,
     question: "Want to try it?",
-    step: createCommandButton(joins ? "Add a machine" : `Remove ${name}`, command),
+    step: createCommandButton(isJoining ? "Add a machine" : `Remove ${name}`, command),
   };
 }
 

@@ -6,31 +6,31 @@ import { type MachineId, machineName, type ReplicaMove } from "../../../model/pr
 import { isConnected } from "../../store/clusterSelectors.ts";
 import { summarizeController } from "../../store/shards/shardedController.ts";
 
-type ClusterTopology = Pick<ShardedClusterFrame, "machines" | "shards" | "cuts">;
+type ClusterTopology = Pick<ShardedClusterFrame, "machines" | "shards" | "disconnectedLinks">;
 
 /** Returns the machine that the move is waiting for, if any. */
 function findBlockingMachine(
-  { machines, shards, cuts }: ClusterTopology,
-  { shard, copy, from, to, phase }: ReplicaMove,
+  { machines, shards, disconnectedLinks }: ClusterTopology,
+  { shard, replica, from, to, phase }: ReplicaMove,
 ): MachineId | undefined {
   const isUnavailable = (id: MachineId) =>
     machines.some((machine) => machine.id === id && (!machine.isUp || machine.isPaused));
 
   const unavailableMachine = [from, to].find(isUnavailable);
   if (unavailableMachine !== undefined) return unavailableMachine;
-  if (!isConnected(cuts, from, to)) return from;
+  if (!isConnected(disconnectedLinks, from, to)) return from;
   // The replica stops for its move only once the shard's other replicas are up and have caught up.
-  const otherMachines = (shards[shard]?.copies ?? []).flatMap(({ machine, membership }, slot) =>
-    slot === slotOf(copy) || membership !== "voter" ? [] : (machine ?? []),
+  const otherMachines = (shards[shard]?.replicas ?? []).flatMap(({ machine, membership }, slot) =>
+    slot === slotOf(replica) || membership !== "voter" ? [] : (machine ?? []),
   );
   return phase === "ready"
-    ? otherMachines.find((machine) => isUnavailable(machine) || !isConnected(cuts, machine, from))
+    ? otherMachines.find((machine) => isUnavailable(machine) || !isConnected(disconnectedLinks, machine, from))
     : undefined;
 }
 
 /** The progress of a move in a few words, such as "40%" or "waiting for m3". */
 export function describeMoveProgress(sharded: ClusterTopology, move: ReplicaMove): string {
-  const { phase, done } = move;
+  const { phase, fractionDone } = move;
   const machine = phase === "stopped" ? undefined : findBlockingMachine(sharded, move);
   if (machine !== undefined) return `waiting for ${machineName(machine)}`;
   const controller = summarizeController(sharded);
@@ -41,7 +41,7 @@ export function describeMoveProgress(sharded: ClusterTopology, move: ReplicaMove
     case "waits":
       return "waiting";
     case "copies":
-      return `${Math.round(done * 100)}%`;
+      return `${Math.round(fractionDone * 100)}%`;
     case "handsOver":
       return "handing over";
     case "ready":

@@ -16,37 +16,38 @@ import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from 
 type Restarts = NonNullable<ShardedClusterFrame["restarts"]>;
 
 /** Offers to stop after the current batch of machines, unless it is the last. */
-function offerCancel({ open }: Restarts, label: string): Pick<Story, "more"> {
-  return open.length === 0 ? {} : { more: createCommandButton(label, { kind: "cancelOrder" }) };
+function offerCancel({ pendingMachines }: Restarts, label: string): Pick<Story, "secondaryButton"> {
+  return pendingMachines.length === 0 ? {} : { secondaryButton: createCommandButton(label, { kind: "cancelOrder" }) };
 }
 
 /** True while the next batch waits for the previous batch to catch up. */
-function isCatchingUp({ open, turn, phase }: Restarts): boolean {
-  return phase === "catchesUp" && open.length > 0 && turn.length > 0;
+function isCatchingUp({ pendingMachines, batch, phase }: Restarts): boolean {
+  return phase === "catchesUp" && pendingMachines.length > 0 && batch.length > 0;
 }
 
 /** True while the restart waits because any further batch would make a shard unavailable. */
-function isProtectingQuorum({ open, phase }: Restarts): boolean {
-  return phase === "spares" && open.length > 0;
+function isProtectingQuorum({ pendingMachines, phase }: Restarts): boolean {
+  return phase === "spares" && pendingMachines.length > 0;
 }
 
 function describeRestartProgress(restarts: Restarts): string {
-  const { open, turn } = restarts;
-  const subject = turn.length > 3 ? `${spellNumber(turn.length)} machines` : formatList(turn.map(machineName));
+  const { pendingMachines, batch } = restarts;
+  const subject = batch.length > 3 ? `${spellNumber(batch.length)} machines` : formatList(batch.map(machineName));
   if (isProtectingQuorum(restarts)) return "The restart is waiting, because continuing would stop a shard.";
-  if (turn.length === 0) return open.length === 0 ? "The restart was cancelled." : "The restart is beginning.";
-  if (isCatchingUp(restarts)) return `The restart waits until ${subject} ${hasOrHave(turn)} caught up.`;
-  return `The restart ${open.length === 0 ? "ends with" : "has reached"} ${subject}.`;
+  if (batch.length === 0)
+    return pendingMachines.length === 0 ? "The restart was cancelled." : "The restart is beginning.";
+  if (isCatchingUp(restarts)) return `The restart waits until ${subject} ${hasOrHave(batch)} caught up.`;
+  return `The restart ${pendingMachines.length === 0 ? "ends with" : "has reached"} ${subject}.`;
 }
 
 /** The story during a rolling restart while every shard still accepts writes. */
 export function narrateShardedRestart(context: ShardedStoryContext, restarts: Restarts): Story {
-  const { sharded, dead, paused, machines, facts } = context;
-  const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
+  const { sharded, deadMachines, pausedMachines, machines, facts } = context;
+  const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.batch.includes(id);
   const awaitedContext = {
-    dead: dead.filter(isInBatch),
-    paused: paused.filter(isInBatch),
-    sharded: isCatchUpPartitioned(context, restarts.turn) ? sharded : { ...sharded, cuts: [] },
+    deadMachines: deadMachines.filter(isInBatch),
+    pausedMachines: pausedMachines.filter(isInBatch),
+    sharded: isCatchUpPartitioned(context, restarts.batch) ? sharded : { ...sharded, disconnectedLinks: [] },
   };
   const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...context, ...awaitedContext }) : undefined;
   const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(context) : catchingUp;
@@ -58,7 +59,7 @@ export function narrateShardedRestart(context: ShardedStoryContext, restarts: Re
   };
   if (remedy !== undefined) {
     const note = `The restart is abandoned after waiting ${formatDuration(ROLLING_RESTART_TIMEOUT)}.`;
-    return { ...baseStory, explains: "someFailures", question: "How can it continue?", step: remedy, note };
+    return { ...baseStory, explainedFailures: "someFailures", question: "How can it continue?", step: remedy, note };
   }
   if ((facts.playbackRate ?? 1) < 1)
     return { ...baseStory, question: "Do all shards stay available?", step: REAL_TIME_BUTTON };

@@ -27,26 +27,29 @@ import {
   isReachableByClient,
   isResponsive,
 } from "../clusterHealth.ts";
-import { findCatchUpSources, findWritableReplicas, type When } from "../writes/writeAvailability.ts";
+import { findCatchUpSources, findWritableReplicas, type TimeHorizon } from "../writes/writeAvailability.ts";
 
 /** The view state that stories about a sharded cluster depend on. */
-export type ShardedStoryState = Pick<ViewState, "sharded" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
-  Partial<Pick<ViewState, "previewedChange" | "playbackRate" | "gameDay" | "modes" | "currentBranch">>;
+export type ShardedStoryState = Pick<
+  ViewState,
+  "sharded" | "config" | "clients" | "lanes" | "isPlaying" | "virtualNow"
+> &
+  Partial<Pick<ViewState, "previewedChange" | "playbackRate" | "randomFaults" | "modes" | "currentBranch">>;
 
 export type ClientSummaries = ShardedStoryState["clients"];
 
-export type ShardReplicaFrame = ShardedClusterFrame["shards"][number]["copies"][number];
+export type ShardReplicaFrame = ShardedClusterFrame["shards"][number]["replicas"][number];
 
 export interface ShardedStoryContext {
   readonly sharded: ShardedClusterFrame;
   readonly cluster: ClusterConfig;
   readonly facts: ShardedStoryState;
   readonly machines: readonly MachineSummary[];
-  readonly dead: readonly MachineSummary[];
-  readonly paused: readonly MachineSummary[];
-  readonly cutOff: readonly MachineId[];
+  readonly deadMachines: readonly MachineSummary[];
+  readonly pausedMachines: readonly MachineSummary[];
+  readonly isolatedMachines: readonly MachineId[];
   /** The shards that no client can currently write to. */
-  readonly stuck: readonly { readonly shard: number; readonly health: ClusterHealth }[];
+  readonly unwritableShards: readonly { readonly shard: number; readonly health: ClusterHealth }[];
 }
 
 /** Assesses one shard as if its replicas were a cluster of their own. */
@@ -61,7 +64,7 @@ export function assessShardHealth(
     {
       replicas,
       clients: clientSummaries,
-      cuts: getShardBlockedLinks(sharded, shard),
+      disconnectedLinks: getShardBlockedLinks(sharded, shard),
       controller: sharded.shards[shard]?.controller,
       metadata: sharded.shards[shard]?.metadata,
     },
@@ -87,8 +90,8 @@ export function keepsLeader(health: ClusterHealth): boolean {
 }
 
 /** True if some client can write to the shard, either now or after its next election. */
-export function acceptsClientWrites(health: ClusterHealth, horizon: When): boolean {
-  const { clients, cuts, controller } = health.facts;
+export function acceptsClientWrites(health: ClusterHealth, horizon: TimeHorizon): boolean {
+  const { clients, disconnectedLinks, controller } = health.facts;
   const isStuckToOtherReplica = (client: ClientId, replica: ReplicaId): boolean =>
     (controller?.heldClients ?? []).some(
       ({ clientId, replicaId, isReconnecting }) =>
@@ -96,7 +99,8 @@ export function acceptsClientWrites(health: ClusterHealth, horizon: When): boole
     );
   return findWritableReplicas(health, horizon).some(({ replicaId }) =>
     clients.some(
-      ({ clientId }) => isConnected(cuts, clientId, replicaId) && !isStuckToOtherReplica(clientId, replicaId),
+      ({ clientId }) =>
+        isConnected(disconnectedLinks, clientId, replicaId) && !isStuckToOtherReplica(clientId, replicaId),
     ),
   );
 }
@@ -118,10 +122,10 @@ export function findLeaderObstacle(
 
 /** True if a partition lets some of the clients write to the shard, but not all. */
 export function isPartlyReachable(health: ClusterHealth): boolean {
-  const { clients, cuts } = health.facts;
+  const { clients, disconnectedLinks } = health.facts;
   const writable = findWritableReplicas(health, "now");
   const servedClients = clients.filter(({ clientId }) =>
-    writable.some(({ replicaId }) => isConnected(cuts, clientId, replicaId)),
+    writable.some(({ replicaId }) => isConnected(disconnectedLinks, clientId, replicaId)),
   );
   return servedClients.length > 0 && servedClients.length < clients.length;
 }
@@ -139,11 +143,11 @@ export function isCatchUpPartitioned(
   { sharded, cluster, facts }: ShardedStoryContext,
   machines: readonly MachineId[],
 ): boolean {
-  return sharded.shards.some(({ copies }, shard) => {
+  return sharded.shards.some(({ replicas }, shard) => {
     const health = assessShardHealth(sharded, shard, cluster, facts.clients);
     const sources = findCatchUpSources(health);
-    const hostedReplicas = health.alive.filter((replica) =>
-      machines.some((id) => id === copies[slotOf(replica.replicaId)]?.machine),
+    const hostedReplicas = health.liveReplicas.filter((replica) =>
+      machines.some((id) => id === replicas[slotOf(replica.replicaId)]?.machine),
     );
     return sources.some((source) =>
       hostedReplicas.some((replica) => !findReachableReplicas(health, source).includes(replica)),
@@ -163,10 +167,10 @@ export function createShardedStoryContext(
     cluster,
     facts,
     machines,
-    dead: machines.filter(({ isUp }) => !isUp),
-    paused: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
-    cutOff: findPartitionSides(sharded).slice(1).flat(),
-    stuck: sharded.shards
+    deadMachines: machines.filter(({ isUp }) => !isUp),
+    pausedMachines: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
+    isolatedMachines: findPartitionSides(sharded).slice(1).flat(),
+    unwritableShards: sharded.shards
       .map((_, shard) => ({ shard, health: assessShardHealth(sharded, shard, cluster, facts.clients) }))
       .filter(({ health }) => !acceptsClientWrites(health, "now")),
   };
@@ -187,7 +191,7 @@ export function mapReplicasOnMachines(
 ): ShardedClusterFrame {
   const shards = sharded.shards.map((shard) => ({
     ...shard,
-    copies: shard.copies.map((replica) => (ids.some((id) => id === replica.machine) ? change(replica) : replica)),
+    replicas: shard.replicas.map((replica) => (ids.some((id) => id === replica.machine) ? change(replica) : replica)),
   }));
   return { ...sharded, shards };
 }
@@ -221,7 +225,7 @@ function predictShardImpacts(
   );
   return frameAfter.shards.map((_, shard) => {
     const health = assessShardHealth(frameAfter, shard, cluster, clientSummaries);
-    if (!health.alive.some(isResponsive)) return "silent";
+    if (!health.liveReplicas.some(isResponsive)) return "silent";
     if (acceptsClientWrites(health, "now") && canSustainLeader(health)) return "same";
     if (!acceptsClientWrites(health, "next")) return "stuck";
     if (!hasController(cluster)) return health.facts.metadata ? "pauses" : "elects";
@@ -235,11 +239,11 @@ export interface OutageForecast {
   /** The failing zone. Undefined for a single machine. */
   readonly zone: string | undefined;
   /** The effect on each shard, by the number of the shard. */
-  readonly fates: readonly ShardImpact[];
+  readonly impacts: readonly ShardImpact[];
   /** Second failures: for each other running machine, the shards that would newly stop if it failed too. */
-  readonly seconds: readonly { readonly machine: MachineId; readonly stopped: readonly number[] }[];
+  readonly secondFailures: readonly { readonly machine: MachineId; readonly stoppedShards: readonly number[] }[];
   /** How many pairs of running machines there are, and how many would stop a shard by failing together. */
-  readonly pairs: { readonly all: number; readonly bad: number };
+  readonly pairs: { readonly total: number; readonly fatal: number };
 }
 
 /** Returns the indexes of the shards that would no longer accept writes. */
@@ -256,15 +260,15 @@ export function predictOutage(
   clientSummaries: ClientSummaries,
   previewedChange: HypotheticalChange | undefined,
 ): OutageForecast | undefined {
-  if (previewedChange?.what === "dark") {
+  if (previewedChange?.kind === "dark") {
     const { zone } = previewedChange;
     const machines = getRunningMachinesInZone(sharded, zone);
     const impacts = predictShardImpacts(sharded, cluster, clientSummaries, machines, zone);
     return machines.length === 0
       ? undefined
-      : { machines, zone, fates: impacts, seconds: [], pairs: { all: 0, bad: 0 } };
+      : { machines, zone, impacts, secondFailures: [], pairs: { total: 0, fatal: 0 } };
   }
-  const machine = previewedChange?.what === "dies" ? previewedChange.machine : undefined;
+  const machine = previewedChange?.kind === "dies" ? previewedChange.machine : undefined;
   const runningIds = summarizeMachines(sharded)
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
     .map(({ id }) => id);
@@ -280,11 +284,13 @@ export function predictOutage(
   return {
     machines: [machine],
     zone: undefined,
-    fates: predictShardImpacts(sharded, cluster, clientSummaries, [machine]),
-    seconds: pairs.flatMap(({ pair, stopped }) => {
+    impacts: predictShardImpacts(sharded, cluster, clientSummaries, [machine]),
+    secondFailures: pairs.flatMap(({ pair, stopped }) => {
       const otherMachine = pair.find((id) => id !== machine);
-      return pair.includes(machine) && otherMachine !== undefined ? [{ machine: otherMachine, stopped }] : [];
+      return pair.includes(machine) && otherMachine !== undefined
+        ? [{ machine: otherMachine, stoppedShards: stopped }]
+        : [];
     }),
-    pairs: { all: pairs.length, bad: pairs.filter(({ stopped }) => stopped.length > 0).length },
+    pairs: { total: pairs.length, fatal: pairs.filter(({ stopped }) => stopped.length > 0).length },
   };
 }

@@ -22,9 +22,9 @@ interface NearItem extends ItemInShard {
 export interface ShardMapSearch {
   readonly answer: MergedAnswer;
   /** The indexes of the probed shards. With similarity sharding, the nearest comes first. */
-  readonly asked: readonly number[];
+  readonly probedShards: readonly number[];
   /** False for a preview, or if `nprobe` has changed since the search ran. The other fields are then a prediction. */
-  readonly isReal: boolean;
+  readonly isActualSearch: boolean;
   /** The true nearest items, the nearest first; empty if they are unknown. */
   readonly nearest: readonly NearItem[];
 }
@@ -34,16 +34,16 @@ function includesItem(items: readonly { readonly id: string }[], id: string): bo
 }
 
 /** The true nearest items that the answer lacks because it has an outdated or deleted item in their place. */
-function findDisplacedItems({ truth = [], missing = [], neighbours }: MergedAnswer): readonly ItemInShard[] {
-  const wrongCount = neighbours.filter(({ id, fault }) => fault !== undefined && !includesItem(truth, id)).length;
-  const absentItems = truth.filter(({ id }) => !includesItem(neighbours, id) && !includesItem(missing, id));
+function findDisplacedItems({ trueNearest = [], missing = [], neighbours }: MergedAnswer): readonly ItemInShard[] {
+  const wrongCount = neighbours.filter(({ id, fault }) => fault !== undefined && !includesItem(trueNearest, id)).length;
+  const absentItems = trueNearest.filter(({ id }) => !includesItem(neighbours, id) && !includesItem(missing, id));
   return absentItems.slice(Math.max(0, absentItems.length - wrongCount));
 }
 
 /** The search with this answer, as if it had asked the `nprobe` nearest shards, or all if that is undefined. */
 export function analyzeShardedSearch(answer: MergedAnswer, nprobe: number | undefined): ShardMapSearch {
-  const { near, parts, truth = [], missing = [], neighbours } = answer;
-  if (answer.outcome === "skipped") return { answer, asked: [], isReal: true, nearest: [] };
+  const { near, parts, trueNearest = [], missing = [], neighbours } = answer;
+  if (answer.outcome === "skipped") return { answer, probedShards: [], isActualSearch: true, nearest: [] };
   const respondingShards = parts.map(({ shard }) => shard);
   const shardsByDistance = near?.map(({ shard }) => shard) ?? respondingShards;
   // A prediction needs each shard's distance from the query.
@@ -63,9 +63,9 @@ export function analyzeShardedSearch(answer: MergedAnswer, nprobe: number | unde
   };
   return {
     answer,
-    asked: probedShards,
-    isReal: isActualSearch && !isShardPreview(answer),
-    nearest: truth.map(({ id, shard }) => ({ id, shard, fault: faultOf({ id, shard }) })),
+    probedShards,
+    isActualSearch: isActualSearch && !isShardPreview(answer),
+    nearest: trueNearest.map(({ id, shard }) => ({ id, shard, fault: faultOf({ id, shard }) })),
   };
 }
 
@@ -78,25 +78,25 @@ export function describeNeighbourFault({ fault, shard }: NearItem): string {
 }
 
 /** The result for an item in one or two words: "found", "missed". */
-export function describeNeighbourResult({ fault }: NearItem, { isReal }: ShardMapSearch): string {
+export function describeNeighbourResult({ fault }: NearItem, { isActualSearch }: ShardMapSearch): string {
   if (fault === "outdated") return "stale";
-  return `${isReal ? "" : "would be "}${fault === undefined ? "found" : "missed"}`;
+  return `${isActualSearch ? "" : "would be "}${fault === undefined ? "found" : "missed"}`;
 }
 
 /** Words that say if the search asks the shard: "queried", "not queried", "would be queried". */
-export function describeShardProbe(shard: number, { asked, isReal, answer }: ShardMapSearch): string {
+export function describeShardProbe(shard: number, { probedShards, isActualSearch, answer }: ShardMapSearch): string {
   if (
-    (isReal || isShardPreview(answer)) &&
+    (isActualSearch || isShardPreview(answer)) &&
     answer.parts.some((part) => part.shard === shard && part.outcome === "omitted")
   )
     return "left out";
-  const negation = asked.includes(shard) ? "" : "not ";
-  return isReal ? `${negation}queried` : `would ${negation}be queried`;
+  const negation = probedShards.includes(shard) ? "" : "not ";
+  return isActualSearch ? `${negation}queried` : `would ${negation}be queried`;
 }
 
 /** True if every probed shard holds a true neighbour, so that zooming in on the neighbours shows all those shards. */
-export function probesOnlyRelevantShards({ asked, nearest }: ShardMapSearch): boolean {
-  return asked.every((shard) => nearest.some((item) => item.shard === shard));
+export function probesOnlyRelevantShards({ probedShards, nearest }: ShardMapSearch): boolean {
+  return probedShards.every((shard) => nearest.some((item) => item.shard === shard));
 }
 
 function formatItemShards(items: readonly NearItem[]): string {
@@ -154,9 +154,9 @@ function formatFoundCount(foundCount: number, wantedCount: number): string {
 
 /** Two short sentences: the cost and the result of the search, and the shards of the items that it missed. */
 export function formatShardMapTitle(search: ShardMapSearch): readonly [string, string] {
-  const { asked, nearest, isReal, answer } = search;
+  const { probedShards, nearest, isActualSearch, answer } = search;
   if (answer.outcome === "skipped") return ["The client skipped this search.", "It was overloaded."];
-  const shards = capitalize(spellQuantity(asked.length, "shard"));
+  const shards = capitalize(spellQuantity(probedShards.length, "shard"));
   const story = isShardPreview(answer) ? narrateShardPreview(answer) : undefined;
   if (story !== undefined) return [story.sentence, story.reason];
   if (nearest.length === 0) return [`${shards} queried.`, `${capitalize(describeShardResponses(answer))}.`];
@@ -167,10 +167,12 @@ export function formatShardMapTitle(search: ShardMapSearch): readonly [string, s
   if (nearest.length === 1) {
     const negation = foundCount === 0 ? "not " : "";
     return [
-      isReal ? `${shards} queried, the nearest ${negation}found.` : `${shards} would ${negation}find the nearest.`,
+      isActualSearch
+        ? `${shards} queried, the nearest ${negation}found.`
+        : `${shards} would ${negation}find the nearest.`,
       second,
     ];
   }
   const foundText = formatFoundCount(foundCount, nearest.length);
-  return [isReal ? `${shards} queried, ${foundText} found.` : `${shards} would find ${foundText}.`, second];
+  return [isActualSearch ? `${shards} queried, ${foundText} found.` : `${shards} would find ${foundText}.`, second];
 }

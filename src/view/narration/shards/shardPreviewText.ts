@@ -32,21 +32,21 @@ function describeFaults(parts: readonly PreviewPart[]): string {
 }
 
 function describeAbsence(absentParts: readonly PreviewPart[]): string {
-  if (absentParts.every(({ waits }) => waits)) return `${formatShards(absentParts)} cannot answer yet`;
+  if (absentParts.every(({ isWaiting }) => isWaiting)) return `${formatShards(absentParts)} cannot answer yet`;
   const isOmitted = absentParts.every(({ outcome }) => outcome === "omitted");
   return `${formatShards(absentParts)} ${isOmitted ? "would be silently left out" : "would not answer"}`;
 }
 
 function describeCost(preview: ShardPreview): string {
-  const { outcome, parts, missing = [], truth = [] } = preview;
+  const { outcome, parts, missing = [], trueNearest = [] } = preview;
   if (outcome === "none") {
     const hasAnyAnswer = parts.some((part) => part.outcome === "answered");
     return hasAnyAnswer ? "Partial answers are off, so the search would fail." : "The search would fail.";
   }
   const count = missing.filter(({ why }) => why === "silent" || why === "omitted").length;
-  const verb = listAbsentParts(preview).every(({ waits }) => waits) ? "delays" : "costs";
-  if (truth.length === 1) return count === 0 ? "The best result is elsewhere." : `That ${verb} the best result.`;
-  return `That ${verb} ${count === 0 ? "none" : spellNumber(count)} of the best ${spellNumber(truth.length)}.`;
+  const verb = listAbsentParts(preview).every(({ isWaiting }) => isWaiting) ? "delays" : "costs";
+  if (trueNearest.length === 1) return count === 0 ? "The best result is elsewhere." : `That ${verb} the best result.`;
+  return `That ${verb} ${count === 0 ? "none" : spellNumber(count)} of the best ${spellNumber(trueNearest.length)}.`;
 }
 
 /** "5 of 6 shards". */
@@ -72,6 +72,6 @@ export function describeShardPreview(preview: ShardPreview, count: number): stri
 /** The headline for a preview that lacks shards. A wait is usually too brief for one. */
 export function narrateShardPreview(preview: ShardPreview): Story | undefined {
   const absentParts = listAbsentParts(preview);
-  if (absentParts.every(({ waits }) => waits)) return undefined;
+  if (absentParts.every(({ isWaiting }) => isWaiting)) return undefined;
   return { sentence: `${describeAbsence(absentParts)}.`, reason: describeCost(preview) };
 }

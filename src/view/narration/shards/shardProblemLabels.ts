@@ -27,11 +27,11 @@ import {
 
 export interface ShardProblems {
   /** Why clients cannot write to the shard, such as "no leader" or "1 of 3 up". Undefined if they can. */
-  readonly why: string | undefined;
+  readonly blockedReason: string | undefined;
   /** True if some replica can complete writes, whether or not a client can reach it. */
-  readonly works: boolean;
+  readonly canCompleteWrites: boolean;
   /** One label per replica. Undefined for a replica that is healthy or down. */
-  readonly copies: readonly (string | undefined)[];
+  readonly replicaLabels: readonly (string | undefined)[];
 }
 
 const LEADER_OBSTACLE_LABELS = {
@@ -47,18 +47,21 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   if (leaderObstacle !== undefined) return LEADER_OBSTACLE_LABELS[leaderObstacle];
   if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
   const { controller, metadata } = health.facts;
-  const running = listReplicaIds(health.alive.filter(isResponsive));
+  const running = listReplicaIds(health.liveReplicas.filter(isResponsive));
   if (metadata && running.length > 0 && !running.some((id) => metadata.connected.includes(id))) return "no metadata";
   if (controller !== undefined && running.length > 0) {
     if (canElectWritableLeader(health)) return keepsLeader(health) ? "follower silent" : "failover due";
     const obstacle = findControllerObstacle(controller, running);
     return obstacle === undefined ? "too few in sync" : obstacle === "leader" ? "out of sync" : "no controller";
   }
-  const { alive, total } = health;
-  const maxAcks = Math.max(0, ...alive.map((replica) => countAvailableAcks(health, asNextLeader(health, replica))));
+  const { liveReplicas, total } = health;
+  const maxAcks = Math.max(
+    0,
+    ...liveReplicas.map((replica) => countAvailableAcks(health, asNextLeader(health, replica))),
+  );
   if (metadata === undefined && (canElectWritableLeader(health) || maxAcks === total)) return "no leader";
   // Replicas can also be up but unable to acknowledge, for example behind a partition.
-  return `${maxAcks} of ${total}${maxAcks === alive.length ? " up" : ""}`;
+  return `${maxAcks} of ${total}${maxAcks === liveReplicas.length ? " up" : ""}`;
 }
 
 function labelReplicaProblem(health: ClusterHealth, replica: ReplicaSummary): string | undefined {
@@ -72,9 +75,9 @@ function labelReplicaProblem(health: ClusterHealth, replica: ReplicaSummary): st
       ? "isolated"
       : undefined;
   }
-  if (replica.quarantined) return "no vote";
+  if (replica.isQuarantined) return "no vote";
   if (replica.role === "leader" && canAcknowledgeWrites(health, replica)) return undefined;
-  const responsiveReplicas = health.alive.filter(isResponsive);
+  const responsiveReplicas = health.liveReplicas.filter(isResponsive);
   const group = findReachableReplicas(health, replica).filter(isResponsive).length;
   if (group < responsiveReplicas.length && group < health.majority) return "isolated";
   if (isShardWritable(health) || canElectWritableLeader(health)) return undefined;
@@ -93,13 +96,13 @@ export function diagnoseShards(
   cluster: ClusterConfig,
   clientSummaries: ClientSummaries,
 ): readonly ShardProblems[] {
-  return sharded.shards.map(({ copies }, shard) => {
+  return sharded.shards.map(({ replicas }, shard) => {
     const health = assessShardHealth(sharded, shard, cluster, clientSummaries);
-    const voters = copies.map((_, slot) => health.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot));
+    const voters = replicas.map((_, slot) => health.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot));
     return {
-      why: labelShardProblem(health),
-      works: isShardWritable(health),
-      copies: voters.map((replica) => replica && labelReplicaProblem(health, replica)),
+      blockedReason: labelShardProblem(health),
+      canCompleteWrites: isShardWritable(health),
+      replicaLabels: voters.map((replica) => replica && labelReplicaProblem(health, replica)),
     };
   });
 }

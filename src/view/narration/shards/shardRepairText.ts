@@ -30,9 +30,9 @@ export function secondsUntilRepair(missingReplicas: readonly MissingReplica[], n
 }
 
 /** The fraction of the data that a replacement replica has received, according to the leader. */
-export function getRebuildProgress({ copies, leader }: ShardFrame, { copy }: Rebuild): number {
-  if ((copies[slotOf(copy)]?.status.lastApplied ?? 0) > 0) return 1;
-  const progress = leader && copies[slotOf(leader)]?.status.progress.find(({ replicaId: id }) => id === copy);
+export function getRebuildProgress({ replicas, leader }: ShardFrame, { replica }: Rebuild): number {
+  if ((replicas[slotOf(replica)]?.status.lastApplied ?? 0) > 0) return 1;
+  const progress = leader && replicas[slotOf(leader)]?.status.progress.find(({ replicaId: id }) => id === replica);
   return progress === undefined || progress.snapshotTotal === 0 ? 0 : progress.snapshotSent / progress.snapshotTotal;
 }
 
@@ -70,22 +70,24 @@ export function describeUnderReplication(
 ): string | undefined {
   const repairDelay = healingTime({ ...config, shards: sharded.config });
   if (repairDelay === undefined) return undefined;
-  const strengths = sharded.shards.map(({ strength }, shard) => ({ ...strength, name: shardName(shard) }));
+  const strengths = sharded.shards.map(({ quorumHealth }, shard) => ({ ...quorumHealth, name: shardName(shard) }));
   const underReplicated = strengths.filter(
-    ({ together, voters }) => together < Math.max(voters, config.cluster.replicaCount),
+    ({ connectedVoters, voters }) => connectedVoters < Math.max(voters, config.cluster.replicaCount),
   );
   if (underReplicated.length === 0) {
     const { length } = sharded.rebuilt.filter(({ from }) => unavailableMachines.includes(from));
     const rebuiltText = capitalize(spellQuantity(length, "replica was", "replicas were"));
     return `Every shard is fully replicated.${length === 0 ? "" : ` ${rebuiltText} rebuilt.`}`;
   }
-  const atRiskNames = underReplicated.filter(({ together, needed }) => together <= needed).map(({ name }) => name);
+  const atRiskNames = underReplicated
+    .filter(({ connectedVoters, requiredVoters }) => connectedVoters <= requiredVoters)
+    .map(({ name }) => name);
   const areAllAtRisk = atRiskNames.length === strengths.length && strengths.length > 2;
   const riskText =
     atRiskNames.length === 0
       ? `${capitalize(spellQuantity(underReplicated.length, "shard is", "shards are"))} missing a replica.`
       : `One more failure can stop ${areAllAtRisk ? "any shard" : formatList(atRiskNames, "or")}.`;
-  const hasUnreachableVoter = underReplicated.some(({ together, voters }) => together < voters);
+  const hasUnreachableVoter = underReplicated.some(({ connectedVoters, voters }) => connectedVoters < voters);
   return hasUnreachableVoter || sharded.rebuilds.length > 0
     ? `${riskText} ${describeUpcomingRepairs(sharded, repairDelay)}`
     : riskText;
@@ -93,10 +95,10 @@ export function describeUnderReplication(
 
 /** The repairs that would follow the failure of some machines. */
 export interface RepairForecast {
-  readonly healAfter: Micros;
-  readonly newCopies: readonly ReplacementReplica[];
+  readonly repairDelay: Micros;
+  readonly replacements: readonly ReplacementReplica[];
   /** For each shard, a label that says how it would be repaired. Undefined for unaffected shards. */
-  readonly outlooks: readonly (string | undefined)[];
+  readonly repairLabels: readonly (string | undefined)[];
   /** True if every replica on the failed machines would be replaced. */
   readonly isComplete: boolean;
 }
@@ -113,16 +115,16 @@ export function predictRepairs(
   const { shards } = supposeShardedController(sharded, { stopped: failingMachines });
   const missing = placementState.table.flatMap((placement, shard) => {
     const lostReplicas = placement.flatMap((machine, slot) => {
-      const isMissing = sharded.missing.some((replica) => replica.shard === shard && slotOf(replica.copy) === slot);
+      const isMissing = sharded.missing.some((replica) => replica.shard === shard && slotOf(replica.replica) === slot);
       return machine && (isMissing || failingMachines.includes(machine))
-        ? [{ shard, copy: replicaId(slot + 1), machine }]
+        ? [{ shard, replica: replicaId(slot + 1), machine }]
         : [];
     });
-    const { controller, copies = [] } = shards[shard] ?? {};
-    const running = copies.flatMap(({ alive, status, machine }, slot) =>
+    const { controller, replicas = [] } = shards[shard] ?? {};
+    const running = replicas.flatMap(({ alive, status, machine }, slot) =>
       alive && !status.conditions.paused && !failingMachines.some((id) => id === machine) ? [replicaId(slot + 1)] : [],
     );
-    const { voters = 0 } = sharded.shards[shard]?.strength ?? {};
+    const { voters = 0 } = sharded.shards[shard]?.quorumHealth ?? {};
     const isLearning = (rebuild: Rebuild) =>
       rebuild.shard === shard && rebuild.phase === "learns" && !failingMachines.includes(rebuild.to);
     const hasMajority =
@@ -134,11 +136,12 @@ export function predictRepairs(
         : ("majority" as const);
     return lostReplicas.map((replica) => ({ ...replica, obstacle }));
   });
-  const reaches = (from: MachineId, to: MachineId) => !failingMachines.includes(to) && placementState.reaches(from, to);
-  const placementConfig = { ...sharded.config, seed: config.seed, copies: config.cluster.replicaCount };
+  const canReach = (from: MachineId, to: MachineId) =>
+    !failingMachines.includes(to) && placementState.canReach(from, to);
+  const placementConfig = { ...sharded.config, seed: config.seed, replicaCount: config.cluster.replicaCount };
   const replacements = diffPlacements(
     placementState.table,
-    placeMissingReplicas(placementConfig, { ...placementState, missing, reaches }),
+    placeMissingReplicas(placementConfig, { ...placementState, missing, canReach }),
   );
   const hit = missing.filter(({ machine }) => failingMachines.includes(machine));
   const homeOf = ({ shard, machine }: (typeof hit)[number]) =>
@@ -151,9 +154,9 @@ export function predictRepairs(
     return affectedInShard.some(({ obstacle }) => obstacle !== undefined) ? "cannot rebuild" : "no spare machine";
   });
   return {
-    healAfter: repairDelay,
-    newCopies: replacements,
-    outlooks: repairLabels,
+    repairDelay,
+    replacements,
+    repairLabels,
     isComplete: hit.every((replica) => homeOf(replica) !== undefined),
   };
 }

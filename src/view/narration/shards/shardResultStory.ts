@@ -6,10 +6,12 @@ import type { ViewState } from "../../store/viewStore.ts";
 import type { Story } from "../storyTypes.ts";
 import { selectShardedStory } from "./shardedStories.ts";
 
-function hasUrgentNews({ strength, leader, leaderships, counters, doomedWrites }: ShardFrame): boolean {
+function hasUrgentNews({ quorumHealth, leader, leaderships, counters, doomedWrites }: ShardFrame): boolean {
   const lacksLeader = leader === undefined && leaderships.length > 0;
   const hasLoss = counters.acknowledgedWritesLost + doomedWrites > 0;
-  return lacksLeader || hasLoss || strength.isBlocked === true || strength.together < strength.voters;
+  return (
+    lacksLeader || hasLoss || quorumHealth.isBlocked === true || quorumHealth.connectedVoters < quorumHealth.voters
+  );
 }
 
 /** A wrong vector keeps the headline. Otherwise a failure or a loss takes it. */

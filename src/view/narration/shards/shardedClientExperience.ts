@@ -1,6 +1,6 @@
 /** Applies `failingClientStories.ts` to a sharded cluster. */
 
-import { later, ZERO } from "../../../base/units.ts";
+import { maxTime, ZERO } from "../../../base/units.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { machineName } from "../../../model/protocol/shards/shards.ts";
 import type { ClientExperience } from "../requests/failingClientStories.ts";
@@ -20,21 +20,21 @@ export function assessShardedExperience(
 ): ClientExperience {
   const { sharded, cluster, facts } = context;
   const shards = onlyShard === undefined ? sharded.shards.map((_, shard) => shard) : [onlyShard];
-  const shardReplicas = shards.flatMap((shard) => sharded.shards[shard]?.copies ?? []);
+  const shardReplicas = shards.flatMap((shard) => sharded.shards[shard]?.replicas ?? []);
   return {
     run,
     requests: ((onlyShard === undefined ? undefined : sharded.shards[onlyShard]) ?? sharded).requests,
     now: facts.virtualNow,
-    changedAt: later(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
-    reactedAt: shards.map((shard) => sharded.shards[shard]?.reassignedAt ?? ZERO).reduce(later, ZERO),
+    changedAt: maxTime(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
+    reactedAt: shards.map((shard) => sharded.shards[shard]?.reassignedAt ?? ZERO).reduce(maxTime, ZERO),
     groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, facts.clients)),
-    hosts: sharded.machines.flatMap(({ id, isUp, isPaused, busy }) => {
+    hosts: sharded.machines.flatMap(({ id, isUp, isPaused, utilization }) => {
       const conditions = shardReplicas.find(({ machine }) => machine === id)?.status.conditions;
       if (conditions === undefined || !isUp || isPaused) return [];
-      return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_BUSY_FRACTION };
+      return { id, name: machineName(id), conditions, isOverloaded: utilization >= SATURATED_BUSY_FRACTION };
     }),
     recovery: pickBestRecoveryButton(context),
-    showQueues: undefined,
+    showQueuesButton: undefined,
   };
 }
 
@@ -45,7 +45,7 @@ export function putShardedClientsFirst(story: Story, context: ShardedStoryContex
   const [searches] = context.sharded.shards
     .map(({ requests }) => requests.searches)
     .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
-  if (clientsFirstStory !== story || story.explains === "writeOutage" || searches === undefined)
+  if (clientsFirstStory !== story || story.explainedFailures === "writeOutage" || searches === undefined)
     return clientsFirstStory;
   const partial = putFailingClientsFirst(story, { ...experience, requests: { ...experience.requests, searches } });
   return partial === story ? story : { ...partial, sentence: "Some searches are failing in at least one shard." };

@@ -80,7 +80,7 @@ export function explainLeaderObstacle(shard: number, health: ClusterHealth): str
 function explainStop(shard: number, health: ClusterHealth): string {
   const name = shardName(shard);
   const { controller } = health.facts;
-  const running = listReplicaIds(health.alive.filter(isResponsive));
+  const running = listReplicaIds(health.liveReplicas.filter(isResponsive));
   if (running.length === 0) return `No replica of ${name} is running.`;
   if (isUnreachableByClients(health)) return `The network separates the clients from ${name}.`;
   if (controller?.group !== undefined && conditionOf(controller) === "noMajority" && !findLeaderObstacle(health))
@@ -112,16 +112,16 @@ export function explainStoppedShard(shard: number, health: ClusterHealth): strin
 /** Ends the story about shards that accept no writes. Undefined without a controller. */
 export function suggestControllerRecovery(
   context: ShardedStoryContext,
-): Pick<Story, "question" | "step" | "note" | "more"> | undefined {
-  const { stuck, facts } = context;
-  const [first] = stuck;
+): Pick<Story, "question" | "step" | "note" | "secondaryButton"> | undefined {
+  const { unwritableShards, facts } = context;
+  const [first] = unwritableShards;
   if (first?.health.facts.controller === undefined) return undefined;
-  const recoveringShards = stuck.filter(({ health }) => acceptsClientWrites(health, "next"));
+  const recoveringShards = unwritableShards.filter(({ health }) => acceptsClientWrites(health, "next"));
   const skip = offerSkip(
     context,
     recoveringShards.map(({ shard }) => shard),
   );
-  const stoppedShard = stuck.find((candidate) => !recoveringShards.includes(candidate));
+  const stoppedShard = unwritableShards.find((candidate) => !recoveringShards.includes(candidate));
   if (stoppedShard !== undefined) {
     const { shard, health } = stoppedShard;
     const repair = health.facts.controller?.eligible.length === 0 ? undefined : pickBestRecoveryButton(context);
@@ -129,7 +129,7 @@ export function suggestControllerRecovery(
       question: "How can writes resume?",
       step: repair ?? createShowShardButton(shard),
       note: explainLeaderObstacle(shard, health) ?? explainStop(shard, health),
-      ...(skip && { more: skip.step }),
+      ...(skip && { secondaryButton: skip.step }),
     };
   }
   if (skip !== undefined) return { question: "What happens when the time is up?", ...skip };
@@ -137,7 +137,9 @@ export function suggestControllerRecovery(
     question: "When do writes resume?",
     note: explainLeaderObstacle(first.shard, first.health) ?? describeRecovery(first.shard, first.health),
   };
-  return facts.playing ? waitSuggestion : { ...waitSuggestion, step: { label: "Continue", action: { kind: "play" } } };
+  return facts.isPlaying
+    ? waitSuggestion
+    : { ...waitSuggestion, step: { label: "Continue", action: { kind: "play" } } };
 }
 
 /** Adds the next timeout to a story that is about something else. */
@@ -145,19 +147,19 @@ export function withNextTimeout(story: Story, context: ShardedStoryContext, shar
   const skip = offerSkip(context, shard === undefined ? undefined : [shard]);
   return skip === undefined || story.step?.action.kind === "skip"
     ? story
-    : { note: skip.note, more: skip.step, ...story };
+    : { note: skip.note, secondaryButton: skip.step, ...story };
 }
 
 /** The story while a replaced leader still acknowledges writes. */
 export function narrateDeposedLeader(context: ShardedStoryContext): Story | undefined {
   const { sharded, cluster, facts } = context;
-  for (const [shard, { controller, copies }] of sharded.shards.entries()) {
+  for (const [shard, { controller, replicas }] of sharded.shards.entries()) {
     if (controller === undefined) return undefined;
     const deposedLeader = findWritableReplicas(assessShardHealth(sharded, shard, cluster, facts.clients), "now").find(
       ({ replicaId, handsOverTo }) => replicaId !== controller.assignment.leader && handsOverTo === undefined,
     );
     const [formerLeader, current] = [deposedLeader?.replicaId, controller.assignment.leader].map(
-      (id) => id && copies[slotOf(id)]?.machine,
+      (id) => id && replicas[slotOf(id)]?.machine,
     );
     // A successor in the old leader's in-sync set fences it as soon as it hears of the appointment.
     if (
@@ -167,7 +169,7 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
     )
       continue;
     return {
-      explains: deposedLeader?.dropped ? "someFailures" : "strayRequests",
+      explainedFailures: deposedLeader?.dropped ? "someFailures" : "strayRequests",
       ...(deposedLeader?.dropped && { warnsOfLoss: true }),
       sentence: `${machineName(formerLeader)} still acts as the leader of shard ${shardName(shard)}.`,
       reason: deposedLeader?.dropped
@@ -182,9 +184,11 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
 
 /** The story while every shard accepts writes, although some or all machines cannot reach the controller. */
 export function narrateControllerOutage(context: ShardedStoryContext): Story | undefined {
-  const { sharded, cutOff, dead } = context;
+  const { sharded, isolatedMachines, deadMachines } = context;
   const { fault, group, disconnected = [] } = summarizeController(sharded) ?? {};
-  const silentMachine = disconnected.find((id) => !cutOff.includes(id) && !dead.some((machine) => machine.id === id));
+  const silentMachine = disconnected.find(
+    (id) => !isolatedMachines.includes(id) && !deadMachines.some((machine) => machine.id === id),
+  );
   const limitedAccessText = describeLimitedAccess(context);
   const effect = limitedAccessText ?? "All shards are available.";
   const baseStory =
@@ -205,7 +209,7 @@ export function narrateControllerOutage(context: ShardedStoryContext): Story | u
         };
   return (
     baseStory && {
-      explains: "strayRequests",
+      explainedFailures: "strayRequests",
       ...baseStory,
       question: "What happens after recovery?",
       step: pickBestRecoveryButton(context) ?? createShowShardButton(0),

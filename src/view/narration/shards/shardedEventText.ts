@@ -26,9 +26,10 @@ export function formatRoutedCommandName(
   return shard === undefined ? nameAsMachines(describe) : withShardName(shard, describe());
 }
 
-export function describeTimelineMark({ event, words, ofStore }: LaneMark, context: NarrationContext): string {
-  if (ofStore === undefined) return words === undefined ? describeEvent(event, context) : withShownNames(words);
-  const { shard, isAimed } = ofStore;
+export function describeTimelineMark({ event, description, clusterWide }: LaneMark, context: NarrationContext): string {
+  if (clusterWide === undefined)
+    return description === undefined ? describeEvent(event, context) : withShownNames(description);
+  const { shard, isAimed } = clusterWide;
   const describe = (): string =>
     isAimed ? "The script targeted a machine" : describeEvent(event, { ...context, leaderships: [], isSharded: true });
   return shard === undefined ? nameAsMachines(describe) : withShardName(shard, describe());
@@ -43,6 +44,6 @@ export function describeShardedKeyEvent(
   const { allShards, sharded } = state;
   const mark = allShards?.marks.find((candidate) => candidate.at === at);
   return mark === undefined
-    ? withShardName(sharded?.shown, text)
+    ? withShardName(sharded?.selectedShard, text)
     : describeTimelineMark(mark, { leaderships: [], hasController: selectHasController(state) });
 }

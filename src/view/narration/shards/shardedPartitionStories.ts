@@ -40,7 +40,7 @@ export function narrateIsolatedLeaders(context: ShardedStoryContext, onlyShard?:
   const targetText = ` to ${similarShards.length === 1 ? `shard ${shardName(first.shard)}` : plural(similarShards.length, "shard")}`;
   const unavailableText = describeUnavailableMachines(context);
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     warnsOfLoss: true,
     sentence: pickFittingHeadline(
       describeWritesAtRisk(first.writers, facts.clients.length, targetText),

@@ -1,7 +1,7 @@
 /** Describes the result of a scatter-gather search across shards. */
 import { capitalize, plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
-import { between } from "../../../base/units.ts";
+import { timeBetween } from "../../../base/units.ts";
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import type { ClusterCapacity, ShardedClusterSize } from "../../../model/protocol/shards/shardingCapacity.ts";
 import {
@@ -26,8 +26,8 @@ export function describeShardingBenchmark(
 ): string {
   const size = `${plural(shards, "shard")} on ${plural(machines, "machine")}`;
   if (capacity === undefined) return `${size}: measuring…`;
-  const { savesPerSecond, searchTime } = capacity;
-  return `${size}: ${savesPerSecond} writes per second, and a search takes ${formatDuration(searchTime * 1_000)}.`;
+  const { writesPerSecond, searchTime } = capacity;
+  return `${size}: ${writesPerSecond} writes per second, and a search takes ${formatDuration(searchTime * 1_000)}.`;
 }
 
 function nameShards(parts: MergedAnswer["parts"], outcome: "silent" | "omitted"): readonly string[] {
@@ -42,7 +42,7 @@ export function omitsShards({ parts }: MergedAnswer): boolean {
 export function describeShardResponses({ parts, near, askedAt, endedAt, outcome }: MergedAnswer): string {
   const [silentShards, omittedShards] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
   const countText = `${parts.length - silentShards.length - omittedShards.length} of ${parts.length} shards`;
-  const time = formatDuration(between(askedAt, endedAt));
+  const time = formatDuration(timeBetween(askedAt, endedAt));
   if (outcome === "skipped") return "skipped: the client was overloaded";
   if (silentShards.length === 0 && omittedShards.length > 0)
     return `${countText}, ${formatList(omittedShards)} silently left out`;
@@ -81,19 +81,19 @@ export function describeMissingResult({ shard, why }: MissedNeighbour): string {
 
 /** The note under a result that was returned with the content `shownPayload`; undefined if the result is correct. */
 export function describeWrongResult(
-  { fault, now }: JudgedInShard,
+  { fault, latestPayload }: JudgedInShard,
   shownPayload: ItemPayload | undefined,
 ): string | undefined {
-  const current = now && formatProductValue(now);
+  const current = latestPayload && formatProductValue(latestPayload);
   if (current && current !== (shownPayload && formatProductValue(shownPayload))) return `stale, now ${current}`;
   return fault && RESULT_FAULT_TEXT[fault];
 }
 
 /** The headline for a search that some shards did not answer; undefined for any other search. */
-export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAnswer): Story | undefined {
+export function narrateSilentShards({ parts, outcome, missing, trueNearest }: MergedAnswer): Story | undefined {
   const appearsComplete = outcome === "whole";
   const silentShards = nameShards(parts, appearsComplete ? "omitted" : "silent");
-  if (silentShards.length === 0 || missing === undefined || truth === undefined) return undefined;
+  if (silentShards.length === 0 || missing === undefined || trueNearest === undefined) return undefined;
   const outcomeText = appearsComplete
     ? `${silentShards.length === 1 ? "was" : "were"} silently left out`
     : "did not reply";
@@ -101,7 +101,7 @@ export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAn
   if (outcome === "none") return { sentence, reason: "The search failed." };
   const count = missing.length === 0 ? "None" : capitalize(spellNumber(missing.length));
   const verb = missing.length > 1 ? "are" : "is";
-  return { sentence, reason: `${count} of the best ${spellNumber(truth.length)} ${verb} missing.` };
+  return { sentence, reason: `${count} of the best ${spellNumber(trueNearest.length)} ${verb} missing.` };
 }
 
 /** The quality of an answer for the client: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
@@ -126,7 +126,7 @@ const SHORT_FAULT_TEXT = {
 } as const;
 
 /** The cost and quality of searches that ask only the `probedCount` nearest shards, measured in the last searches. */
-export function describeProbeTradeoff(probedCount: number, { read, recall }: ProbeCoverage): string {
+export function describeProbeTradeoff(probedCount: number, { fractionRead, recall }: ProbeCoverage): string {
   const subject = probedCount === 1 ? "The nearest shard has" : `The ${probedCount} nearest shards have`;
-  return `${subject} ${formatPercent(Math.round(read * 100) / 100)} of the products and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
+  return `${subject} ${formatPercent(Math.round(fractionRead * 100) / 100)} of the products and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
 }

@@ -65,7 +65,7 @@ interface KindSpecifics {
   /** The keyboard shortcut that kills the same machine; empty if no key does that. */
   readonly killKey: Pick<StoryButton, "key">;
   /** A sentence ending that says which replicas of a shard accept writes. */
-  readonly savers: string;
+  readonly writersText: string;
   /** Explains why shards that have no leader cannot accept writes. */
   readonly noLeaderReason: string;
 }
@@ -74,7 +74,7 @@ const SPECIFICS_BY_KIND: Readonly<Record<ClusterKind, KindSpecifics>> = {
   led: {
     victim: ({ facts }) => pickMachineToKill(facts),
     killKey: { key: "k" },
-    savers: " and its own leader",
+    writersText: " and its own leader",
     noLeaderReason: "They have no leader yet.",
   },
   leaderless: {
@@ -82,7 +82,7 @@ const SPECIFICS_BY_KIND: Readonly<Record<ClusterKind, KindSpecifics>> = {
     // the first running machine, and so has no key.
     victim: ({ machines }) => machines.find(({ isUp, shards }) => isUp && shards.length > 0)?.id,
     killKey: {},
-    savers: " and no leader",
+    writersText: " and no leader",
     noLeaderReason: TOO_FEW_REPLICAS_TEXT,
   },
 };
@@ -95,9 +95,10 @@ function createKillMachineButton(context: ShardedStoryContext, suffix: "" | " to
 }
 
 /** Explains why shards cannot accept writes although every machine is available. */
-function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): string {
-  if (stuck.every(({ health }) => findLeaderObstacle(health) !== undefined)) return "Having a leader is not enough.";
-  return stuck.every(({ health }) => health.leaders.length === 0)
+function explainUnavailableShards({ unwritableShards, cluster }: ShardedStoryContext): string {
+  if (unwritableShards.every(({ health }) => findLeaderObstacle(health) !== undefined))
+    return "Having a leader is not enough.";
+  return unwritableShards.every(({ health }) => health.leaders.length === 0)
     ? SPECIFICS_BY_KIND[kindOfCluster(cluster)].noLeaderReason
     : hasController(cluster)
       ? "A write needs a leader and every replica in the in-sync set."
@@ -105,19 +106,21 @@ function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): stri
 }
 
 /** Names the shards that would accept writes if a client could reach them. */
-function describeUnreachableShards({ stuck, sharded }: ShardedStoryContext): string | undefined {
-  const names = stuck.flatMap(({ shard, health }) => (isUnreachableByClients(health) ? [shardName(shard)] : []));
+function describeUnreachableShards({ unwritableShards, sharded }: ShardedStoryContext): string | undefined {
+  const names = unwritableShards.flatMap(({ shard, health }) =>
+    isUnreachableByClients(health) ? [shardName(shard)] : [],
+  );
   if (names.length === 0) return undefined;
   return `${names.length === sharded.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
 }
 
 /** Describes the shards that still accept writes. Empty if there are none. */
-function describeOtherShards({ stuck, sharded, cluster, facts }: ShardedStoryContext): string {
+function describeOtherShards({ unwritableShards, sharded, cluster, facts }: ShardedStoryContext): string {
   const partial = sharded.shards.filter((_, shard) =>
     isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
   ).length;
   if (partial > 0) return `Only some clients can write to ${spellQuantity(partial, "other shard")}.`;
-  const writableCount = sharded.shards.length - stuck.length;
+  const writableCount = sharded.shards.length - unwritableShards.length;
   return writableCount === 0
     ? ""
     : `${capitalize(spellQuantity(writableCount, "other shard is", "other shards are"))} still available.`;
@@ -125,17 +128,17 @@ function describeOtherShards({ stuck, sharded, cluster, facts }: ShardedStoryCon
 
 /** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
 function narrateUnavailableShards(context: ShardedStoryContext): Story {
-  const { stuck, sharded, facts } = context;
-  const names = formatList(stuck.map(({ shard }) => shardName(shard)));
-  const writableCount = sharded.shards.length - stuck.length;
+  const { unwritableShards, sharded, facts } = context;
+  const names = formatList(unwritableShards.map(({ shard }) => shardName(shard)));
+  const writableCount = sharded.shards.length - unwritableShards.length;
   const unavailableText = describeUnavailableMachines(context);
-  const isElecting = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
+  const isElecting = unwritableShards.every(({ health }) => acceptsClientWrites(health, "next"));
   const baseStory = {
     sentence: pickFittingHeadline(
       writableCount === 0
         ? "No shard can accept writes."
-        : `${stuck.length === 1 ? "Shard" : "Shards"} ${names} cannot accept writes.`,
-      `${plural(stuck.length, "shard")} cannot accept writes.`,
+        : `${unwritableShards.length === 1 ? "Shard" : "Shards"} ${names} cannot accept writes.`,
+      `${plural(unwritableShards.length, "shard")} cannot accept writes.`,
     ),
     reason:
       joinReasonsIfShort(
@@ -143,7 +146,7 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
         describeUnreachableShards(context) ?? describeOtherShards(context),
       ) || explainUnavailableShards(context),
   };
-  const first = stuck[0]?.health;
+  const first = unwritableShards[0]?.health;
   const refusal = first && narrateMetadataOutage(first, facts.virtualNow, true);
   if (refusal !== undefined)
     return {
@@ -156,21 +159,21 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
       ...baseStory,
       question: "When do writes resume?",
       note: explainAwaitedExclusion(first, true),
-      ...(!facts.playing && { step: PLAY_BUTTON }),
+      ...(!facts.isPlaying && { step: PLAY_BUTTON }),
     };
   const withController = suggestControllerRecovery(context);
   if (withController !== undefined) return { ...baseStory, ...withController };
   if (isElecting) {
-    const [obstacleText] = stuck.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
+    const [obstacleText] = unwritableShards.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
     if (obstacleText !== undefined)
       return {
         ...baseStory,
         question: "When do writes resume?",
         note: obstacleText,
-        ...(!facts.playing && { step: PLAY_BUTTON }),
+        ...(!facts.isPlaying && { step: PLAY_BUTTON }),
       };
     const question = "Who takes over?";
-    if (facts.playing) return { ...baseStory, question, note: "The replicas are holding an election." };
+    if (facts.isPlaying) return { ...baseStory, question, note: "The replicas are holding an election." };
     return { ...baseStory, question, step: PLAY_BUTTON };
   }
   const step = pickBestRecoveryButton(context);
@@ -180,23 +183,23 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
   return {
     ...baseStory,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(stuck[0]?.shard ?? 0),
+    step: createShowShardButton(unwritableShards[0]?.shard ?? 0),
   };
 }
 
 /** The story when some machines are unavailable but every shard still accepts writes. */
 function narrateUnavailableMachines(context: ShardedStoryContext, unavailableText: string): Story {
-  const { dead, cutOff, paused, sharded, facts } = context;
-  const unavailableIds = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
+  const { deadMachines, isolatedMachines, pausedMachines, sharded, facts } = context;
+  const unavailableIds = new Set([...deadMachines, ...pausedMachines].map(({ id }) => id).concat(isolatedMachines));
   const isUnavailable = ({ machine }: ShardReplicaFrame) => machine !== undefined && unavailableIds.has(machine);
-  const hit = sharded.shards.filter(({ copies }) => copies.some(isUnavailable)).length;
+  const hit = sharded.shards.filter(({ replicas }) => replicas.some(isUnavailable)).length;
   const limitedAccessText = describeLimitedAccess(context);
   const sentence = pickFittingHeadline(
     `${unavailableText}. ${limitedAccessText ?? "All shards are available."}`,
     limitedAccessText ?? `All shards are available without ${plural(unavailableIds.size, "machine")}.`,
   );
-  const unservedShards = sharded.shards.flatMap(({ copies }, shard) =>
-    copies.every((replica) => isUnavailable(replica) || replica.machine === undefined) ? [shardName(shard)] : [],
+  const unservedShards = sharded.shards.flatMap(({ replicas }, shard) =>
+    replicas.every((replica) => isUnavailable(replica) || replica.machine === undefined) ? [shardName(shard)] : [],
   );
   const spread =
     hit === 0
@@ -217,7 +220,8 @@ function narrateUnavailableMachines(context: ShardedStoryContext, unavailableTex
     const step = createCommandButton("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "Which replicas would a new machine get?", step };
   }
-  const next = unavailableIds.size === 1 && dead.length === 1 ? createKillMachineButton(context, " too") : undefined;
+  const next =
+    unavailableIds.size === 1 && deadMachines.length === 1 ? createKillMachineButton(context, " too") : undefined;
   if (next !== undefined) return { sentence, reason, question: "What if a second machine dies?", step: next };
   return {
     sentence,
@@ -238,7 +242,7 @@ function createSplitButton({ machines, facts, sharded }: ShardedStoryContext): S
 
 function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "step"> {
   const { sharded } = context;
-  if (context.facts.gameDay !== undefined)
+  if (context.facts.randomFaults !== undefined)
     return {
       question: "Random faults are on. What if they stop?",
       step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
@@ -311,7 +315,7 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
   const replicaCountText = spellQuantity(cluster.replicaCount, "replica", "replicas");
   const writersText = hasController(cluster)
     ? " and an appointed leader"
-    : SPECIFICS_BY_KIND[kindOfCluster(cluster)].savers;
+    : SPECIFICS_BY_KIND[kindOfCluster(cluster)].writersText;
   const leader = sharded.shards[0]?.metadata?.group.leader;
   const detail =
     leader === undefined
@@ -329,16 +333,16 @@ function offerShorterWait({
   sharded,
   cluster,
   facts: { playbackRate = 1, virtualNow },
-}: ShardedStoryContext): Pick<Story, "more"> {
+}: ShardedStoryContext): Pick<Story, "secondaryButton"> {
   const [next] = sharded.missing
     .filter(({ obstacle }) => obstacle === undefined)
     .sort((a, b) => a.givenUpAt - b.givenUpAt);
   if (next === undefined || listShardCountdowns(sharded).length > 0) return {};
   if (hasController(cluster) && next.givenUpAt > virtualNow)
     return {
-      more: createSkipButton({ endsAt: next.givenUpAt }, virtualNow),
+      secondaryButton: createSkipButton({ endsAt: next.givenUpAt }, virtualNow),
     };
-  return playbackRate < 1 ? { more: REAL_TIME_BUTTON } : {};
+  return playbackRate < 1 ? { secondaryButton: REAL_TIME_BUTTON } : {};
 }
 
 /** The story for the overview of all shards. Undefined if the run is not sharded. */
@@ -373,9 +377,9 @@ function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }
 
 function narrateMachines(context: ShardedStoryContext): Story {
   const { sharded } = context;
-  if (context.stuck.length > 0)
+  if (context.unwritableShards.length > 0)
     return withRestartProgress(
-      { explains: "writeOutage", ...narrateUnavailableShards(context), ...offerShorterWait(context) },
+      { explainedFailures: "writeOutage", ...narrateUnavailableShards(context), ...offerShorterWait(context) },
       sharded.restarts,
     );
   if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
@@ -389,7 +393,7 @@ function narrateMachines(context: ShardedStoryContext): Story {
         narrateDelayedRepair(context) ??
         narrateHealthyShards(context))
     : {
-        explains: "strayRequests",
+        explainedFailures: "strayRequests",
         ...narrateUnavailableMachines(context, unavailableText),
         ...offerShorterWait(context),
       };

@@ -21,27 +21,32 @@ import {
 /** A recovery action and the cluster state that it would produce. */
 interface Remedy {
   readonly step: StoryButton;
-  readonly after: ShardedClusterFrame;
+  readonly stateAfter: ShardedClusterFrame;
 }
 
 const HEAL_BUTTON: StoryButton = { ...createHealButton(), key: "h" };
 
-function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly Remedy[] {
+function listRemedies({ sharded, deadMachines, pausedMachines }: ShardedStoryContext): readonly Remedy[] {
   const healRemedies =
-    sharded.cuts.length === 0
+    sharded.disconnectedLinks.length === 0
       ? []
-      : [{ step: HEAL_BUTTON, after: { ...supposeShardedController(sharded, { groups: [] }), cuts: [] } }];
-  const restartRemedies = dead.map(({ id }) => ({
+      : [
+          {
+            step: HEAL_BUTTON,
+            stateAfter: { ...supposeShardedController(sharded, { groups: [] }), disconnectedLinks: [] },
+          },
+        ];
+  const restartRemedies = deadMachines.map(({ id }) => ({
     step: createCommandButton(`Restart ${machineName(id)}`, { kind: "restart", replicaId: id }),
-    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], (replica) => ({
+    stateAfter: mapReplicasOnMachines(supposeShardedController(sharded, { restartedAddress: id }), [id], (replica) => ({
       ...replica,
       alive: true,
     })),
   }));
-  const resumeRemedies = paused.map(({ id }) => ({
+  const resumeRemedies = pausedMachines.map(({ id }) => ({
     step: createCommandButton(`Resume ${machineName(id)}`, { kind: "resume", replicaId: id }),
-    after: mapReplicasOnMachines(
-      supposeShardedController(sharded, { started: id }),
+    stateAfter: mapReplicasOnMachines(
+      supposeShardedController(sharded, { restartedAddress: id }),
       [id],
       ({ status, ...replica }) => ({
         ...replica,
@@ -52,7 +57,7 @@ function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly 
   const controller = summarizeController(sharded);
   const controllerRemedies = (controller ? listControllerRepairs(controller) : []).map(({ step, ...change }) => ({
     step,
-    after: supposeShardedController(sharded, change),
+    stateAfter: supposeShardedController(sharded, change),
   }));
   return [...healRemedies, ...restartRemedies, ...resumeRemedies, ...controllerRemedies];
 }
@@ -61,7 +66,7 @@ function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly 
 function largestGroup(health: ClusterHealth): number {
   return Math.max(
     0,
-    ...health.alive
+    ...health.liveReplicas
       .filter(isResponsive)
       .map((replica) => findReachableReplicas(health, replica).filter(isResponsive).length),
   );
@@ -79,22 +84,23 @@ function scoreRecovery(health: ClusterHealth): number {
  * unavailable. If clients cannot reach a shard, always picks healing the network. A stopped controller comes next.
  */
 export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
-  const { stuck, sharded, cluster, facts } = context;
-  if (stuck.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
+  const { unwritableShards, sharded, cluster, facts } = context;
+  if (unwritableShards.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
   const controller = summarizeController(sharded);
   if (controller !== undefined && controller.status !== "up") return listControllerRepairs(controller)[0]?.step;
-  const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
-  const scoreRemedy = ({ after }: Remedy) =>
-    shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(after, shard, cluster, facts.clients)), 0);
+  const shards =
+    unwritableShards.length > 0 ? unwritableShards.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
+  const scoreRemedy = ({ stateAfter }: Remedy) =>
+    shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(stateAfter, shard, cluster, facts.clients)), 0);
   // Healing helps only if the partition separates replicas of an unavailable shard.
   const separatesReplicas = (shard: number) =>
     getShardBlockedLinks(sharded, shard).some(({ from, to }) => ![from, to].some(isClient));
   const canHelp = ({ step }: Remedy) =>
     step !== HEAL_BUTTON ||
-    stuck.length === 0 ||
+    unwritableShards.length === 0 ||
     controller?.fault === "noMajority" ||
-    stuck.some(({ health }) => health.alive.some(({ conditions }) => conditions.lacksMetadata)) ||
-    stuck.some(({ health }) => findLeaderObstacle(health) === "sticky") ||
+    unwritableShards.some(({ health }) => health.liveReplicas.some(({ conditions }) => conditions.lacksMetadata)) ||
+    unwritableShards.some(({ health }) => findLeaderObstacle(health) === "sticky") ||
     shards.some(separatesReplicas);
   return listRemedies(context)
     .filter(canHelp)

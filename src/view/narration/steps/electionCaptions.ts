@@ -4,18 +4,22 @@ import { compareVersions } from "../../../model/protocol/item.ts";
 import type { RequestVote, VoteRefusal, VoteReply } from "../../../model/protocol/network/messages.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { nameReplicas } from "../following/captionPhrases.ts";
-import { describeNewTerm, describeObstacles, findFact, type LogContext, type Sentences } from "./stepPhrases.ts";
+import { describeNewTerm, describeObstacles, findEventOfKind, type LogContext, type Sentences } from "./stepPhrases.ts";
 
 const LOG_RULE = "A candidate's log must be at least as up to date as the voter's.";
 
-function describeTally({ who, log: { votes, votesNeeded, after } }: LogContext): string {
+function describeTally({ actorName, log: { votes, votesNeeded, after } }: LogContext): string {
   const noun = after.role === "preCandidate" ? "pre-vote" : "vote";
-  return `${who} has ${plural(votes, noun)}${votesNeeded === undefined ? "" : ` and needs ${votesNeeded}`}.`;
+  return `${actorName} has ${plural(votes, noun)}${votesNeeded === undefined ? "" : ` and needs ${votesNeeded}`}.`;
 }
 
-function narrateRefusal({ who, sender, log, step }: LogContext, request: RequestVote, reason: VoteRefusal): Sentences {
+function narrateRefusal(
+  { actorName, sender, log, step }: LogContext,
+  request: RequestVote,
+  reason: VoteRefusal,
+): Sentences {
   const { logEnd, votedFor, after } = log;
-  const refuses = `${who} refuses, because`;
+  const refuses = `${actorName} refuses, because`;
   switch (reason) {
     case "logBehind":
       return logEnd.term === request.lastLogTerm
@@ -24,7 +28,7 @@ function narrateRefusal({ who, sender, log, step }: LogContext, request: Request
     case "alreadyVoted": {
       const choice = votedFor === undefined || votedFor === step.actor ? "itself" : shownName(votedFor);
       return [
-        `${who} refuses ${sender}, because it voted for ${choice} in term ${request.term}.`,
+        `${actorName} refuses ${sender}, because it voted for ${choice} in term ${request.term}.`,
         "A replica votes once in each term.",
         after.role === "candidate" && "If no candidate gets a majority, the vote is split.",
       ];
@@ -36,58 +40,58 @@ function narrateRefusal({ who, sender, log, step }: LogContext, request: Request
       ];
     case "leaderAlive":
       return [
-        `${who} refuses ${sender}, because it ${after.role === "leader" ? "is the leader" : "recently heard a leader"}.`,
+        `${actorName} refuses ${sender}, because it ${after.role === "leader" ? "is the leader" : "recently heard a leader"}.`,
         "Pre-vote keeps a candidate from deposing a leader that still works.",
       ];
     case "quarantined":
       return [
-        `${who} refuses ${sender}, because its own log is corrupt.`,
+        `${actorName} refuses ${sender}, because its own log is corrupt.`,
         "It cannot vote until a leader has repaired the log.",
       ];
   }
 }
 
 function narrateVoteRequest(context: LogContext, request: RequestVote): Sentences | undefined {
-  const { who, sender, step, log, config } = context;
-  const refusal = findFact(step, "voteRefused");
+  const { actorName, sender, step, log, config } = context;
+  const refusal = findEventOfKind(step, "voteRefused");
   if (refusal !== undefined) return [...narrateRefusal(context, request, refusal.reason), describeNewTerm(context)];
-  if (findFact(step, "voteGranted") === undefined)
+  if (findEventOfKind(step, "voteGranted") === undefined)
     return [
-      `${who} ignores ${sender}'s vote request.`,
+      `${actorName} ignores ${sender}'s vote request.`,
       config.rules.checkQuorum && "With check-quorum, a replica ignores candidates while it leads or hears a leader.",
     ];
   const isBehind = compareVersions({ term: request.lastLogTerm, logIndex: request.lastLogIndex }, log.logEnd) < 0;
   const comparison =
     request.lastLogTerm === log.logEnd.term
-      ? `${sender}'s log ends at ${request.lastLogIndex} and ${who}'s at ${log.logEnd.logIndex}`
-      : `${sender}'s last log term is ${request.lastLogTerm} and ${who}'s ${log.logEnd.term}`;
+      ? `${sender}'s log ends at ${request.lastLogIndex} and ${actorName}'s at ${log.logEnd.logIndex}`
+      : `${sender}'s last log term is ${request.lastLogTerm} and ${actorName}'s ${log.logEnd.term}`;
   return [
-    `${who} ${request.preVote ? "would vote" : "votes"} for ${sender} in term ${request.term}.`,
+    `${actorName} ${request.preVote ? "would vote" : "votes"} for ${sender} in term ${request.term}.`,
     `${comparison}, ${isBehind ? "but the log check is off" : `so ${sender} is not behind`}.`,
     describeNewTerm(context),
   ];
 }
 
 function narrateVoteReply(context: LogContext, { granted, preVote, term, refusal }: VoteReply): Sentences {
-  const { who, sender, log } = context;
+  const { actorName, sender, log } = context;
   const { role, currentTerm } = log.after;
   const isOpen = role === (preVote ? "preCandidate" : "candidate");
   const isOutdated = term !== currentTerm + (preVote && granted ? 1 : 0) && (granted || !preVote);
-  const outcome = role === "leader" ? `${who} is already the leader.` : "That round of voting is over.";
+  const outcome = role === "leader" ? `${actorName} is already the leader.` : "That round of voting is over.";
   return [
-    `${who} receives ${sender}'s ${granted ? `${preVote ? "pre-" : ""}vote` : "refusal"}.`,
+    `${actorName} receives ${sender}'s ${granted ? `${preVote ? "pre-" : ""}vote` : "refusal"}.`,
     describeNewTerm(context) ?? (isOpen && !isOutdated ? describeTally(context) : outcome),
     isOpen && !isOutdated && refusal === "alreadyVoted" && "If no candidate gets a majority, the vote is split.",
   ];
 }
 
 function narrateCandidacy(context: LogContext, term: number, isPreVote: boolean): Sentences {
-  const { who, sender, step, log } = context;
+  const { actorName, sender, step, log } = context;
   const details = [describeTally(context), ...describeObstacles(step)];
-  const failure = log.before.role === "candidate" && `${who} did not win term ${log.before.currentTerm}.`;
+  const failure = log.before.role === "candidate" && `${actorName} did not win term ${log.before.currentTerm}.`;
   if (isPreVote)
     return [
-      `${who} has timed out, and asks whether it could win.`,
+      `${actorName} has timed out, and asks whether it could win.`,
       `It starts term ${term} only if a majority would vote for it.`,
       ...details,
     ];
@@ -96,20 +100,25 @@ function narrateCandidacy(context: LogContext, term: number, isPreVote: boolean)
     timeoutNow: `takes over from ${sender}`,
   };
   const cause = causes[step.received?.content.kind ?? ""] ?? "has timed out";
-  return [`${who} ${cause}, and asks for votes.`, failure, `It starts term ${term} and votes for itself.`, ...details];
+  return [
+    `${actorName} ${cause}, and asks for votes.`,
+    failure,
+    `It starts term ${term} and votes for itself.`,
+    ...details,
+  ];
 }
 
 export function narrateElectionStep(context: LogContext): Sentences | undefined {
-  const { who, step, log, config } = context;
-  const [victory, start] = [findFact(step, "becameLeader"), findFact(step, "electionStarted")];
+  const { actorName, step, log, config } = context;
+  const [victory, start] = [findEventOfKind(step, "becameLeader"), findEventOfKind(step, "electionStarted")];
   if (
     victory !== undefined &&
     victory.votes.length > 0 &&
     config.controller === undefined &&
-    !findFact(step, "promoted")
+    !findEventOfKind(step, "promoted")
   )
     return [
-      `${who} wins term ${victory.term}, and becomes the leader.`,
+      `${actorName} wins term ${victory.term}, and becomes the leader.`,
       `It has ${victory.votes.length === 1 ? "its own vote" : `the votes of ${nameReplicas(victory.votes.toSorted((a, b) => a - b))}`}.`,
       log.appended[0] && `It begins the term with entry ${log.appended[0].logIndex}, a no-op.`,
       ...describeObstacles(step),

@@ -8,7 +8,7 @@ import {
   describeNewTerm,
   describeObstacles,
   describeSending,
-  findFact,
+  findEventOfKind,
   type LogContext,
   nameEntries,
   nameMessage,
@@ -24,14 +24,14 @@ function nameAppended({ log: { appended } }: LogContext): string | undefined {
   return first && last && nameEntries(first.logIndex, last.logIndex);
 }
 
-function describeOutput({ who, step }: LogContext): readonly string[] {
-  return [...describeSending(who, step.sent), ...describeObstacles(step)];
+function describeOutput({ actorName, step }: LogContext): readonly string[] {
+  return [...describeSending(actorName, step.sent), ...describeObstacles(step)];
 }
 
 function narrateRefusal(context: LogContext, request: Append, reply: AppendReply): Sentences {
-  const { who, sender, log, config } = context;
+  const { actorName, sender, log, config } = context;
   const { prevLogIndex, prevLogTerm, term } = request;
-  const refuses = `${who} refuses ${sender}, because`;
+  const refuses = `${actorName} refuses ${sender}, because`;
   if (term < reply.term && config.rules.rejectStaleTerms)
     return [
       `${refuses} it is in term ${reply.term} and ${sender} in ${term}.`,
@@ -39,7 +39,7 @@ function narrateRefusal(context: LogContext, request: Append, reply: AppendReply
     ];
   if (log.termAtPrevious !== undefined && log.termAtPrevious !== prevLogTerm)
     return [
-      `${who} refuses, because its entry ${prevLogIndex} has term ${log.termAtPrevious} and ${sender}'s ${prevLogTerm}.`,
+      `${actorName} refuses, because its entry ${prevLogIndex} has term ${log.termAtPrevious} and ${sender}'s ${prevLogTerm}.`,
       MATCH_RULE,
     ];
   if (reply.needsSnapshot) return [`${refuses} it has no log to continue.`, "It needs a snapshot."];
@@ -52,26 +52,26 @@ function narrateRefusal(context: LogContext, request: Append, reply: AppendReply
 }
 
 function narrateAppend(context: LogContext, received: StepMessage, request: Append): Sentences {
-  const { who, sender, step, log } = context;
-  const reply = [...step.sent, ...(step.held ?? [])]
+  const { actorName, sender, step, log } = context;
+  const reply = [...step.sent, ...(step.deferred ?? [])]
     .map(({ content }) => content)
     .find((message) => message.kind === "appendReply");
   const newTerm = describeNewTerm(context);
   if (reply?.success === false) return [...narrateRefusal(context, request, reply), newTerm];
-  const [stored, rollback] = [nameAppended(context), findFact(step, "rolledBack")];
+  const [stored, rollback] = [nameAppended(context), findEventOfKind(step, "rolledBack")];
   const isApplying = log.after.lastApplied > log.before.lastApplied;
-  const applied = `${who} applies its log up to entry ${log.after.lastApplied}.`;
-  const details = [newTerm, findFact(step, "leaderHeard") && `${who} now follows ${sender}.`];
+  const applied = `${actorName} applies its log up to entry ${log.after.lastApplied}.`;
+  const details = [newTerm, findEventOfKind(step, "leaderHeard") && `${actorName} now follows ${sender}.`];
   if (rollback !== undefined)
     return [
-      `${who} replaces its ${nameEntries(rollback.from, rollback.to)} with ${sender}'s ${stored}.`,
+      `${actorName} replaces its ${nameEntries(rollback.from, rollback.to)} with ${sender}'s ${stored}.`,
       `The two logs had different terms at entry ${rollback.from}, and the leader's log wins.`,
-      rollback.undone > 0 && `${who} undoes ${plural(rollback.undone, "applied entry", "applied entries")}.`,
+      rollback.undone > 0 && `${actorName} undoes ${plural(rollback.undone, "applied entry", "applied entries")}.`,
       ...details,
     ];
   if (stored !== undefined)
     return [
-      `${who} stores ${stored} from ${sender}.`,
+      `${actorName} stores ${stored} from ${sender}.`,
       log.isSyncing && "It confirms entries only once its disk has synced them.",
       ...details,
       isApplying && applied,
@@ -80,24 +80,24 @@ function narrateAppend(context: LogContext, received: StepMessage, request: Appe
   if (isApplying)
     return [applied, `${sender} has told it that entry ${log.after.lastApplied} is committed.`, ...details];
   return [
-    `${who} receives ${nameMessage(received)} from ${sender}.`,
+    `${actorName} receives ${nameMessage(received)} from ${sender}.`,
     ...details,
     request.entries.length > 0 &&
-      `${who}'s log does not change${log.refusesWrites ? ", because it rejects writes" : ""}.`,
-    log.hasResetTimer && `${who} restarts its election timer.`,
+      `${actorName}'s log does not change${log.refusesWrites ? ", because it rejects writes" : ""}.`,
+    log.hasResetTimer && `${actorName} restarts its election timer.`,
     ...describeOutput(context),
   ];
 }
 
 function narrateReplicaCount(context: LogContext, { index, term, holders }: CountedEntry): Sentences {
-  const { who, sender, log, config } = context;
+  const { actorName, sender, log, config } = context;
   const { commitIndex, currentTerm } = log.after;
   const holdersText =
     holders.length > 0 && `It counts ${holders.length === 1 ? "a copy" : "copies"} on ${nameReplicas(holders)}.`;
   const isFromOlderTerm = term !== undefined && term < currentTerm;
   if (commitIndex > log.before.commitIndex)
     return [
-      `${who} commits its log up to entry ${index}.`,
+      `${actorName} commits its log up to entry ${index}.`,
       holdersText,
       isFromOlderTerm &&
         !config.rules.commitCurrentTermOnly &&
@@ -109,7 +109,7 @@ function narrateReplicaCount(context: LogContext, { index, term, holders }: Coun
       ? `An entry of term ${term} commits only together with one of term ${currentTerm}.`
       : "The entry is not committed yet.";
   return [
-    `${who} learns that ${sender} has entry ${index}.`,
+    `${actorName} learns that ${sender} has entry ${index}.`,
     holdersText,
     index > commitIndex ? waitingText : "The entry is already committed.",
     ...describeOutput(context),
@@ -117,13 +117,13 @@ function narrateReplicaCount(context: LogContext, { index, term, holders }: Coun
 }
 
 export function narrateLogStep(context: LogContext): Sentences | undefined {
-  const { who, sender, step, log } = context;
+  const { actorName, sender, step, log } = context;
   const { received } = step;
   const stored = nameAppended(context);
   if (received?.content.kind === "appendEntries") return narrateAppend(context, received, received.content);
   if (received?.content.kind === "writeRequest" && stored !== undefined)
     return [
-      `${who} appends ${sender}'s write to its log as ${stored}.`,
+      `${actorName} appends ${sender}'s write to its log as ${stored}.`,
       log.after.commitIndex === log.logEnd.logIndex && "It commits the entry at once.",
       ...describeOutput(context),
     ];
@@ -133,10 +133,12 @@ export function narrateLogStep(context: LogContext): Sentences | undefined {
     step.sent.some(({ peer }) => peer === received.peer)
   )
     return [
-      `${who} is refused by ${sender}, and tries again.`,
+      `${actorName} is refused by ${sender}, and tries again.`,
       "A leader looks for the last entry on which the two logs agree.",
       ...describeOutput(context),
     ];
   const isCountingReplicas = received?.shape === "accepted" || log.after.commitIndex > log.before.commitIndex;
-  return log.counted !== undefined && isCountingReplicas ? narrateReplicaCount(context, log.counted) : undefined;
+  return log.countedEntry !== undefined && isCountingReplicas
+    ? narrateReplicaCount(context, log.countedEntry)
+    : undefined;
 }

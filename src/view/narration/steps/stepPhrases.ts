@@ -14,7 +14,7 @@ export interface StepContext {
   readonly step: ClusterStep;
   readonly config: ClusterConfig;
   /** The names of the actor, and of the sender of the message that it received. */
-  readonly who: string;
+  readonly actorName: string;
   readonly sender: string;
 }
 
@@ -24,7 +24,7 @@ export interface LogContext extends StepContext {
 
 type EventPayload = ClusterEvent["fact"];
 
-export function findFact<Kind extends EventPayload["kind"]>(
+export function findEventOfKind<Kind extends EventPayload["kind"]>(
   { facts }: ClusterStep,
   kind: Kind,
 ): Extract<EventPayload, { kind: Kind }> | undefined {
@@ -118,9 +118,9 @@ export function describeObstacles({ sent }: ClusterStep): readonly string[] {
 }
 
 /** Undefined if the replica has kept both its term and its role. */
-export function describeNewTerm({ who, log: { before, after }, step }: LogContext): string | undefined {
-  const hasSteppedDown = findFact(step, "steppedDown") !== undefined;
+export function describeNewTerm({ actorName, log: { before, after }, step }: LogContext): string | undefined {
+  const hasSteppedDown = findEventOfKind(step, "steppedDown") !== undefined;
   const actionText = before.role === "leader" ? "steps down" : "ends its own election";
-  if (after.currentTerm === before.currentTerm) return hasSteppedDown ? `${who} ${actionText}.` : undefined;
-  return `${who} adopts term ${after.currentTerm}${hasSteppedDown ? ` and ${actionText}` : ""}.`;
+  if (after.currentTerm === before.currentTerm) return hasSteppedDown ? `${actorName} ${actionText}.` : undefined;
+  return `${actorName} adopts term ${after.currentTerm}${hasSteppedDown ? ` and ${actionText}` : ""}.`;
 }

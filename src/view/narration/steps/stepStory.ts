@@ -7,7 +7,7 @@ import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { machineName, shardName } from "../../../model/protocol/shards/shards.ts";
 import { type ClusterStep, NEXT_STEP_HORIZON } from "../../../model/protocol/steps/steps.ts";
-import { nameAsListed } from "../../names/shownNames.ts";
+import { withListedNames } from "../../names/shownNames.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
 import { formatAddress } from "../../store/format.ts";
 import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
@@ -26,7 +26,7 @@ import {
   describeNewTerm,
   describeObstacles,
   describeSending,
-  findFact,
+  findEventOfKind,
   nameMessage,
   type Sentences,
   type StepContext,
@@ -51,32 +51,39 @@ const REFUSAL_REASONS: Partial<Record<ClientAnswer["kind"], string>> = {
 
 /** Says what arrived and what leaves, which is true of any step. */
 function narrateTraffic(context: StepContext): Sentences {
-  const { step, who, sender } = context;
+  const { step, actorName, sender } = context;
   const { actor, received, sent, queued, storedItems = 0, timer, isNewRequest } = step;
-  const stored = storedItems > 0 && `${who} stores a new version of ${plural(storedItems, "item")}.`;
-  const sendingTexts = describeSending(who, sent);
+  const stored = storedItems > 0 && `${actorName} stores a new version of ${plural(storedItems, "item")}.`;
+  const sendingTexts = describeSending(actorName, sent);
   const [refusal] = sent.flatMap(
     ({ content }) => (content.kind === "clientReply" && REFUSAL_REASONS[content.answer]) || [],
   );
   const details = [refusal, ...describeObstacles(step)];
   if (received === undefined) {
-    if (queued !== undefined) return [`${who} is ${queued}, and queues the command.`];
+    if (queued !== undefined) return [`${actorName} is ${queued}, and queues the command.`];
     const isRetry = actor !== undefined && isClient(actor) && !isNewRequest && sent.length > 0;
     const cause =
       timer === "heartbeat"
-        ? `${who}'s heartbeat timer has fired.`
-        : timer === "release" && `${who} has finished a piece of work or a disk sync.`;
+        ? `${actorName}'s heartbeat timer has fired.`
+        : timer === "release" && `${actorName} has finished a piece of work or a disk sync.`;
     const [
-      first = stored || `${who} ${findFact(step, "writeUnknown") ? "stops waiting for a write" : "updates its state"}.`,
+      first = stored ||
+        `${actorName} ${findEventOfKind(step, "writeUnknown") ? "stops waiting for a write" : "updates its state"}.`,
       ...rest
     ] = sendingTexts;
-    return [first, ...rest, ...details, cause, isRetry && `${who} is still trying to complete an earlier request.`];
+    return [
+      first,
+      ...rest,
+      ...details,
+      cause,
+      isRetry && `${actorName} is still trying to complete an earlier request.`,
+    ];
   }
   const message = `${nameMessage(received)} from ${sender}`;
-  if (queued !== undefined) return [`${who} is ${queued}, and queues ${message}.`];
+  if (queued !== undefined) return [`${actorName} is ${queued}, and queues ${message}.`];
   const newTerm = step.log && step.facts.length === 0 && describeNewTerm({ ...context, log: step.log });
   return [
-    `${who} ${timer === "work" ? "dequeues" : "receives"} ${message}.`,
+    `${actorName} ${timer === "work" ? "dequeues" : "receives"} ${message}.`,
     newTerm,
     stored,
     ...sendingTexts,
@@ -100,14 +107,14 @@ function narrateFaults([first = "", ...rest]: readonly string[]): Sentences {
 }
 
 function narrateStep(step: ClusterStep, config: ClusterConfig, narration: NarrationContext): Sentences {
-  const { actor, received, log, facts, held = [] } = step;
+  const { actor, received, log, facts, deferred = [] } = step;
   const describe = (events: readonly ClusterEvent[]): string[] =>
     events.flatMap((event) => describeFact(event, narration));
   if (actor === undefined) return narrateFaults(describe(facts));
   const context: StepContext = {
     step,
     config,
-    who: formatAddress(actor),
+    actorName: formatAddress(actor),
     sender: formatAddress(received?.peer ?? actor),
   };
   const election = log && narrateElectionStep({ ...context, log });
@@ -119,7 +126,7 @@ function narrateStep(step: ClusterStep, config: ClusterConfig, narration: Narrat
     (event) => !isCaptioned(event) && !isLoss(event) && event.fact.kind !== "connectionRefused",
   );
   const losses = describe(facts.filter(isLoss));
-  const delay = held.length > 0 && "What it has to send waits for its processor or disk.";
+  const delay = deferred.length > 0 && "What it has to send waits for its processor or disk.";
   const [headlineText, ...details] = describe(
     otherEvents.toSorted((a, b) => Number(getEventImportance(b) === "turn") - Number(getEventImportance(a) === "turn")),
   );
@@ -137,10 +144,10 @@ function narrateStep(step: ClusterStep, config: ClusterConfig, narration: Narrat
 function explainSplit(step: ClusterStep, context: StoryContext): string | undefined {
   const { health } = context;
   if (step.log?.before.role !== "candidate") return undefined;
-  if (findFact(step, "electionStarted") !== undefined) return explainSplitVotes(context)?.reason;
+  if (findEventOfKind(step, "electionStarted") !== undefined) return explainSplitVotes(context)?.reason;
   const { currentTerm } = step.log.after;
-  const isTie = health.alive.every(({ role, term }) => role === "candidate" && term === currentTerm);
-  const isSplit = isTie && health.config.rules.keepVoteForTerm && hasElectionQuorum(health, health.alive);
+  const isTie = health.liveReplicas.every(({ role, term }) => role === "candidate" && term === currentTerm);
+  const isSplit = isTie && health.config.rules.keepVoteForTerm && hasElectionQuorum(health, health.liveReplicas);
   return isSplit && step.received?.shape === "voteRefused"
     ? "The vote is split: every running replica has voted for itself. Nobody leads until a new election."
     : undefined;
@@ -148,10 +155,10 @@ function explainSplit(step: ClusterStep, context: StoryContext): string | undefi
 
 /** Undefined unless a step has led to the shown moment. */
 export function selectStepStory(state: ViewState): Story | undefined {
-  const { stepped, config, sharded } = state;
-  if (stepped === undefined || config === undefined) return undefined;
-  const { step } = stepped;
-  if (step === undefined || stepped.isAtEnd)
+  const { stepOutcome, config, sharded } = state;
+  if (stepOutcome === undefined || config === undefined) return undefined;
+  const { step } = stepOutcome;
+  if (step === undefined || stepOutcome.isAtEnd)
     return createCaption(`There is no further step within ${formatDuration(NEXT_STEP_HORIZON)}.`);
   const narrate = (): Sentences => narrateStep(step, config.cluster, getEventContext(state));
   if (!isShardOverview(state)) {
@@ -165,8 +172,8 @@ export function selectStepStory(state: ViewState): Story | undefined {
     .filter(({ at, event }) => step.isFault && at === step.at && event.fact.kind === "commandDone")
     .map((mark) => `${describeTimelineMark(mark, getEventContext(state))}.`);
   if (faults.length > 0) return createCaption(...narrateFaults(faults));
-  const names = sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
-  const [headline, ...reasons] = nameAsListed(names, narrate);
+  const names = sharded?.shards[step.shard]?.replicas.map(({ machine }) => machine && machineName(machine)) ?? [];
+  const [headline, ...reasons] = withListedNames(names, narrate);
   const story = createCaption(headline, ...reasons);
   return { ...story, reason: `This is shard ${shardName(step.shard)}. ${story.reason}`.trim() };
 }

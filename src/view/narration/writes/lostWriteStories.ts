@@ -1,6 +1,6 @@
 /** Stories about acknowledged writes that are lost, or that the leader does not have. */
 
-import { present } from "../../../base/assert.ts";
+import { assertDefined } from "../../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Verdict } from "../../../model/protocol/guarantees/verdict.ts";
@@ -25,13 +25,15 @@ import { describeLateLosses, withLateLosses } from "./writeOutcomeText.ts";
 const ACKNOWLEDGED_TEXT = "The clients were told that their writes had succeeded.";
 
 /** Offers to replay the last partition or crash with a majority quorum, provided that the user caused it. */
-function createQuorumReplayButton({ past, config }: StoryContext): StoryButton | undefined {
-  const cause = past.done.findLast(({ command }) => isPartitionCommand(command) || command.kind === "crash");
-  if (cause === undefined || !cause.isOwn) return undefined;
+function createQuorumReplayButton({ history, config }: StoryContext): StoryButton | undefined {
+  const cause = history.executedCommands.findLast(
+    ({ command }) => isPartitionCommand(command) || command.kind === "crash",
+  );
+  if (cause === undefined || !cause.isByUser) return undefined;
   const { at } = cause.event;
   const quorumSize = defaultQuorumSize(config.replicaCount);
   const label = `Replay with a quorum of ${quorumSize}`;
-  return { label, action: { kind: "again", at, copies: quorumSize } };
+  return { label, action: { kind: "again", at, quorumSize } };
 }
 
 /** The verdict on acknowledged writes that are lost, or that the leader lacks. */
@@ -41,35 +43,35 @@ function findDurabilityVerdict({ facts }: StoryContext): Verdict | undefined {
 
 /** Asks how the loss could have been prevented, or how it happened despite a majority quorum. */
 function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): StorySuggestion {
-  const { config, past } = context;
+  const { config, history } = context;
   // The settings may have changed since the writes were acknowledged.
-  const requiredAcks = findDurabilityVerdict(context)?.needed ?? replicasToAcknowledge(config);
+  const requiredAcks = findDurabilityVerdict(context)?.requiredAcks ?? replicasToAcknowledge(config);
   const extraAcks = defaultQuorumSize(config.replicaCount) - requiredAcks;
   const step =
     createQuorumReplayButton(context) ??
     (keepsWritesOnFailover(config) ? undefined : createMajorityQuorumButton(config));
   if (extraAcks > 0 && step !== undefined) {
     if (requiredAcks === 1 && holder !== undefined)
-      return { about: holder, question: `What if ${nameOf(holder)} had waited?`, step };
+      return { subjectId: holder, question: `What if ${nameOf(holder)} had waited?`, step };
     return {
       question: `What if writes had waited for ${spellNumber(extraAcks)} more ${extraAcks === 1 ? "replica" : "replicas"}?`,
       step,
     };
   }
-  const lossEvent = findRecentLoss(past);
+  const lossEvent = findRecentLoss(history);
   return lossEvent === undefined ? { note: "The new leader's log replaces them." } : suggestExplainingLoss(lossEvent);
 }
 
 /** Adds a button that jumps to the first lost write, if its time is known. */
-export function offerShowLoss(context: StoryContext): Pick<Story, "more"> {
+export function offerShowLoss(context: StoryContext): Pick<Story, "secondaryButton"> {
   const durabilityVerdict = findDurabilityVerdict(context);
   if (durabilityVerdict?.at === undefined || durabilityVerdict.sequence === undefined) return {};
-  return { more: { label: "Show me", action: { kind: "showBreak", verdict: durabilityVerdict.name } } };
+  return { secondaryButton: { label: "Show me", action: { kind: "showBreak", verdict: durabilityVerdict.name } } };
 }
 
 /** Finds the leader elected while `holder`, the only replica with the lost writes, was unavailable. */
-function findSuccessor({ past }: StoryContext, holder: ReplicaId): ReplicaId | undefined {
-  const electionWin = past.events.findLast(
+function findSuccessor({ history }: StoryContext, holder: ReplicaId): ReplicaId | undefined {
+  const electionWin = history.events.findLast(
     (event) => event.source === "replica" && event.fact.kind === "becameLeader" && event.replicaId !== holder,
   );
   return electionWin?.source === "replica" ? electionWin.replicaId : undefined;
@@ -78,30 +80,35 @@ function findSuccessor({ past }: StoryContext, holder: ReplicaId): ReplicaId | u
 /**
  * What the stage keeps showing during this story: the partition that caused the loss, and the number of lost writes.
  */
-function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId | undefined): Pick<Story, "trace"> {
-  const cause = past.done.findLast(({ command }) => isPartitionCommand(command) || command.kind === "crash");
+function buildLossTrace({ history, facts, losses }: StoryContext, holder: ReplicaId | undefined): Pick<Story, "trace"> {
+  const cause = history.executedCommands.findLast(
+    ({ command }) => isPartitionCommand(command) || command.kind === "crash",
+  );
   const healedGroups =
-    cause !== undefined && isPartitionCommand(cause.command) ? getHealedPartition(past, facts.cuts) : undefined;
+    cause !== undefined && isPartitionCommand(cause.command)
+      ? getHealedPartition(history, facts.disconnectedLinks)
+      : undefined;
   // While some log still has the lost writes, the stage crosses them out there, and needs no other mark.
   const hidesLostWrites = holder === undefined || losses.doomed > 0;
   const lostWrites = hidesLostWrites ? undefined : { from: holder, count: losses.total };
   if (healedGroups === undefined && lostWrites === undefined) return {};
   return {
     trace: {
-      ...(healedGroups === undefined ? {} : { cut: healedGroups }),
-      ...(lostWrites === undefined ? {} : { gone: lostWrites }),
+      ...(healedGroups === undefined ? {} : { healedGroups }),
+      ...(lostWrites === undefined ? {} : { lostWrites }),
     },
   };
 }
 
 /** Explains a loss on the minority's side of a partition, where a follower had the writes too. */
 function explainSharedLoss(
-  { health, past }: StoryContext,
+  { health, history }: StoryContext,
   heldBy: Verdict["heldBy"],
   pronoun: string,
 ): string | undefined {
   const [leader] = health.leaders;
-  if (!heldBy?.length || leader === undefined || past.done.at(-1)?.command.kind !== "heal") return undefined;
+  if (!heldBy?.length || leader === undefined || history.executedCommands.at(-1)?.command.kind !== "heal")
+    return undefined;
   if (heldBy.includes(leader.replicaId)) return undefined;
   return `Only ${formatNames(heldBy)} stored ${pronoun}, and the new leader's log wins.`;
 }
@@ -118,7 +125,7 @@ function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof sugge
 
   return {
     sentence: `${formatWriteCount(lostCount, "acknowledged")} ${outcomeText}.`,
-    readsLogs: true,
+    showsLogTerms: true,
     ...buildLossTrace(context, holder),
     reason:
       attributeLosses(context.facts, pending > 0 ? "atRisk" : "lost") ??
@@ -142,7 +149,7 @@ function narrateWritesPendingRollback(
   leader: ReplicaSummary,
   holders: readonly ReplicaSummary[],
 ): Story {
-  const first = present(holders[0], "a replica with the writes");
+  const first = assertDefined(holders[0], "a replica with the writes");
   const names = formatReplicaNames(holders);
   const lateLossText = describeLateLosses(facts.requests, losses.total);
   // The count of late acknowledgements includes earlier losses, which this story leaves out.
@@ -154,12 +161,12 @@ function narrateWritesPendingRollback(
         : `Of all ${formatCount(losses.total)} losses, ${lateLossText}`;
   const pronoun = losses.doomed === 1 ? "it" : "them";
   return {
-    explains: "someFailures",
+    explainedFailures: "someFailures",
     sentence: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(losses.doomed, "acknowledged")}.`,
-    readsLogs: true,
+    showsLogTerms: true,
     reason: `Only ${names} ${hasOrHave(holders)} ${pronoun}. ${acknowledgedText}`,
     question: `Can ${names} bring ${pronoun} back?`,
-    about: first.replicaId,
+    subjectId: first.replicaId,
     step: isResponsive(first) ? createHealButton() : createRecoverButton(first),
   };
 }
@@ -170,7 +177,7 @@ export function narrateLostWrites(
   leader: ReplicaSummary,
   suggestRemedy = suggestNextStep,
 ): Story | undefined {
-  const { facts, health, losses, past } = context;
+  const { facts, health, losses, history } = context;
   if (losses.doomed > 0) {
     const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
     const reachableReplicas = findReachableReplicas(health, leader);
@@ -180,5 +187,5 @@ export function narrateLostWrites(
     if (isHolderReachable || classifyLosses(facts).pending === 0) return narratePermanentLoss(context, suggestRemedy);
     if (holders.length > 0) return narrateWritesPendingRollback(context, leader, holders);
   }
-  return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);
+  return findRecentLoss(history) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);
 }

@@ -37,10 +37,10 @@ export function compareModes(facts: ModeFacts): Pick<Story, "sentence" | "reason
 }
 
 /** Reports the replay that a switch has made, until the user's next command. The counters may leave it out. */
-export function describeReplay({ facts, past }: StoryContext): string | undefined {
+export function describeReplay({ facts, history }: StoryContext): string | undefined {
   const change = facts.currentBranch?.modeSwitch;
   if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
-  if ((past.done.at(-1)?.event.at ?? 0) > change.at) return undefined;
+  if ((history.executedCommands.at(-1)?.event.at ?? 0) > change.at) return undefined;
   const countingNote =
     selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Later faults are counted separately." : "";
   return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${countingNote}`;
@@ -48,8 +48,8 @@ export function describeReplay({ facts, past }: StoryContext): string | undefine
 
 /** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
 export function compareModesAfterRepair(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
-  const { facts, past } = context;
-  const last = past.done.at(-1)?.command.kind;
+  const { facts, history } = context;
+  const last = history.executedCommands.at(-1)?.command.kind;
   const hasEnded = last === "heal" || (last === "restart" && attributeLosses(facts, "lost") !== undefined);
   const change = facts.currentBranch?.modeSwitch;
   // The replay of one fault with a quorum has its own story, and the verdict compares the modes.

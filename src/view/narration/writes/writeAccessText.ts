@@ -23,7 +23,9 @@ export function describeStalledClients({ clients, requests }: ClientFacts): stri
 }
 
 export function listClientsReaching({ facts }: ClusterHealth, { replicaId }: ReplicaSummary): readonly ClientId[] {
-  return facts.clients.map(({ clientId }) => clientId).filter((id) => isConnected(facts.cuts, id, replicaId));
+  return facts.clients
+    .map(({ clientId }) => clientId)
+    .filter((id) => isConnected(facts.disconnectedLinks, id, replicaId));
 }
 
 function nameWriters(writers: readonly ClientId[]): string {

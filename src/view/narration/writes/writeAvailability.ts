@@ -32,7 +32,7 @@ const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
   leaderless: {
     now: findWritableCoordinators,
     next: (health) => (health.facts.metadata ? findWritableCoordinators(health, health.rules) : []),
-    sources: ({ alive }) => alive,
+    sources: ({ liveReplicas }) => liveReplicas,
   },
 };
 
@@ -44,9 +44,9 @@ function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[]
   return leaders.filter((leader) => leaders.every((otherLeader) => otherLeader.term <= leader.term));
 }
 
-export type When = "now" | "next";
+export type TimeHorizon = "now" | "next";
 
-export function findWritableReplicas(health: ClusterHealth, horizon: When): readonly ReplicaSummary[] {
+export function findWritableReplicas(health: ClusterHealth, horizon: TimeHorizon): readonly ReplicaSummary[] {
   return WRITE_AVAILABILITY[kindOfCluster(health.config)][horizon](health);
 }
 
@@ -78,7 +78,7 @@ function findNextLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
     return health.rules.canAcknowledge(keptLeader.replicaId, findStoringReplicas(health, keptLeader))
       ? [keptLeader]
       : [];
-  return health.alive.filter(canVote).filter((replica) => {
+  return health.liveReplicas.filter(canVote).filter((replica) => {
     const reachableVoters = findReachableReplicas(health, replica).filter(canVote);
     if (controller === undefined && reachableVoters.some(({ role }) => role === "leader")) return false;
     return health.rules.canFailOver(

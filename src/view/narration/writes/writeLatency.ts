@@ -22,13 +22,13 @@ function medianLatency(saves: readonly WriteSample[]): Micros | undefined {
  * Compares these clients' first writes after the last command or election with their last writes before that command.
  */
 export function compareWriteLatency(
-  { facts, past }: StoryContext,
+  { facts, history }: StoryContext,
   selectedClients: readonly ClientSummary[],
 ): LatencyComparison {
-  const changedAt = past.done.at(-1)?.event.at ?? ZERO;
-  const electedAt = past.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
+  const changedAt = history.executedCommands.at(-1)?.event.at ?? ZERO;
+  const electedAt = history.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
   // After rewinding, the list of writes extends beyond the playhead.
-  const lastEventAt = past.events.at(-1)?.at ?? ZERO;
+  const lastEventAt = history.events.at(-1)?.at ?? ZERO;
   const writesBefore: WriteSample[] = [];
   const writesSince: WriteSample[] = [];
   for (const write of facts.lanes.writes) {

@@ -15,12 +15,12 @@ export type ReceiptState = Receipt["outcome"] | "rolledBack" | "atRisk";
 
 /** The displayed outcome of a write. A rollback replaces an earlier outcome, unless some disk has the write again. */
 export function getReceiptState(
-  { requestId, outcome, rolledBack, copies }: Receipt,
+  { requestId, outcome, rolledBack, storedOn }: Receipt,
   eventsAtRisk: readonly ClusterEvent[] = [],
 ): ReceiptState {
   if (eventsAtRisk.some(({ fact }) => fact.kind === "writeLost" && fact.requestId === requestId)) return "atRisk";
   if (outcome === "lost" || outcome === "discarded") return outcome;
-  return rolledBack.length > 0 && copies.length === 0 ? "rolledBack" : outcome;
+  return rolledBack.length > 0 && storedOn.length === 0 ? "rolledBack" : outcome;
 }
 
 const outcomeText: Record<ReceiptState, string> = {
@@ -54,14 +54,16 @@ export function describeReceiptRequest({ clientId, operation }: Receipt): string
  * possible only in a leaderless cluster.
  */
 export function describeReceiptReplication(receipt: Receipt, members: readonly ReplicaSummary[]): string {
-  const { copies, rolledBack, version, outcome } = receipt;
+  const { storedOn, rolledBack, version, outcome } = receipt;
   if (version === undefined) return `not on any replica's disk${receipt.lacksMetadata ? "" : " yet"}`;
   const replicas = filterVoters(members);
-  const holders = replicas.filter(({ replicaId }) => copies.includes(replicaId));
-  const nonHolders = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
-  const isRecovered = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
+  const holders = replicas.filter(({ replicaId }) => storedOn.includes(replicaId));
+  const nonHolders = replicas.filter(
+    ({ replicaId }) => !storedOn.includes(replicaId) && !rolledBack.includes(replicaId),
+  );
+  const isRecovered = outcome === "lost" && version.stamp !== undefined && storedOn.length > 0;
   const parts = [`${isRecovered ? "back " : ""}on ${holders.length} of ${replicas.length} replicas`];
-  const isNowhere = outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
+  const isNowhere = outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && storedOn.length === 0);
   const awaitedIds = listAwaitedReplicas(
     receipt,
     members.filter(({ alive }) => alive),

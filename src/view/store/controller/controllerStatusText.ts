@@ -28,7 +28,7 @@ export function explainLostMajority(group: ControllerGroupView): string {
   const unitedCount = countUnitedMembers(group);
   if (unitedCount === 0) return "No member of the controller can vote.";
   // Members that reach no data machine may be separated from each other without the view showing it.
-  if (unitedCount >= group.needed) return "No member of the controller reaches a majority.";
+  if (unitedCount >= group.majoritySize) return "No member of the controller reaches a majority.";
   return `${unitedCount} of ${group.members.length} controller members is not a majority.`;
 }
 
@@ -46,7 +46,7 @@ export function roleOfMember(
   { address, status }: MemberView,
 ): MemberRole {
   const seat = members.find((member) => member.address === (leader ?? election?.successor));
-  if (status !== "up" || (isReplica(address) && seat?.reaches.includes(address) === false)) return "away";
+  if (status !== "up" || (isReplica(address) && seat?.reachableMachines.includes(address) === false)) return "away";
   return address === leader ? "leading" : address === election?.successor ? "successor" : "voting";
 }
 
@@ -62,7 +62,10 @@ export function findMemberRole(
 /** The role of the member that shares a machine with this replica. With shards, the replica is in the shown shard. */
 export function findMemberRoleBeside(frame: Frame, id: ReplicaId): MemberRole | undefined {
   const { sharded } = frame;
-  return findMemberRole(findGroup(frame), sharded ? sharded.shards[sharded.shown]?.copies[slotOf(id)]?.machine : id);
+  return findMemberRole(
+    findGroup(frame),
+    sharded ? sharded.shards[sharded.selectedShard]?.replicas[slotOf(id)]?.machine : id,
+  );
 }
 
 export type RoleLabels = Readonly<Record<MemberRole, string>>;

@@ -1,5 +1,5 @@
 /** Finds the timeouts that are running out in a cluster with a controller, and when their effects can be seen. */
-import { after, type Micros, micros } from "../../../base/units.ts";
+import { addTime, type Micros, micros } from "../../../base/units.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import type { Countdown } from "../../../model/protocol/controller/controller.ts";
 import { meanLatency } from "../../../model/protocol/network/latency.ts";
@@ -25,5 +25,5 @@ export function findNextCountdown({
 
 export function findSkipTarget({ cluster, network }: RunConfig, { endsAt }: Wait): Micros {
   const messages = Math.round(MESSAGES_UNTIL_EFFECT * meanLatency(network.quality.latency));
-  return after(endsAt, micros(cluster.heartbeatInterval + messages));
+  return addTime(endsAt, micros(cluster.heartbeatInterval + messages));
 }

@@ -18,13 +18,13 @@ export interface FailedElectionStreak {
 
 /** One election with the events that belong to it so far. */
 interface Attempt {
-  asks: ElectionEvent;
+  request: ElectionEvent;
   readonly events: [ClusterEvent, ...ClusterEvent[]];
 }
 
 /** True when the event is the election that follows a successful pre-vote in the same term. */
-function continuesPreVote({ asks }: Attempt, { fact }: ElectionEvent): boolean {
-  return asks.fact.preVote && !fact.preVote && asks.fact.term === fact.term;
+function continuesPreVote({ request }: Attempt, { fact }: ElectionEvent): boolean {
+  return request.fact.preVote && !fact.preVote && request.fact.term === fact.term;
 }
 
 /** Successive elections that are counted together. Pre-votes without an election are in groups of their own. */
@@ -32,7 +32,7 @@ function groupByPreVote(attempts: readonly Attempt[]): readonly (readonly Attemp
   const groups: Attempt[][] = [];
   for (const attempt of attempts) {
     const group = groups.at(-1);
-    if (group?.[0]?.asks.fact.preVote === attempt.asks.fact.preVote) group.push(attempt);
+    if (group?.[0]?.request.fact.preVote === attempt.request.fact.preVote) group.push(attempt);
     else groups.push([attempt]);
   }
   return groups;
@@ -60,7 +60,7 @@ export function findFailedElectionStreaks(
       const later = [second, ...rest];
       streaks.push({
         replicaId,
-        elections: [first.asks, ...later.map(({ asks }) => asks)],
+        elections: [first.request, ...later.map(({ request }) => request)],
         events: [...first.events, ...later.flatMap((attempt) => attempt.events)],
         isFirst,
       });
@@ -83,10 +83,10 @@ export function findFailedElectionStreaks(
     openAttempts.set(candidate, attempts);
     const last = attempts.at(-1);
     if (isElection(event) && (last === undefined || !continuesPreVote(last, event))) {
-      attempts.push({ asks: event, events: [event] });
+      attempts.push({ request: event, events: [event] });
     } else if (last !== undefined) {
       last.events.push(event);
-      if (isElection(event)) last.asks = event;
+      if (isElection(event)) last.request = event;
     }
   }
   closeAll();

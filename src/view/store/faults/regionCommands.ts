@@ -6,7 +6,7 @@ import { listOwnMembers } from "../../../model/protocol/controller/controllerMem
 import { isClientInRegion, isConnected } from "../clusterSelectors.ts";
 import type { ReplicaSummary, RunState } from "../runState.ts";
 
-type RegionState = Pick<RunState, "replicas" | "clients" | "cuts" | "config"> &
+type RegionState = Pick<RunState, "replicas" | "clients" | "disconnectedLinks" | "config"> &
   Partial<Pick<RunState, "controller" | "groups">>;
 
 /** The current members inside and outside a region. */
@@ -19,10 +19,10 @@ export function splitByRegion(
   return { inside, outside: members.filter((replica) => !inside.includes(replica)) };
 }
 
-export function isRegionIsolated(state: Pick<RunState, "replicas" | "cuts">, region: Region): boolean {
+export function isRegionIsolated(state: Pick<RunState, "replicas" | "disconnectedLinks">, region: Region): boolean {
   const { inside, outside } = splitByRegion(state, region);
   const isIsolated = ({ replicaId }: ReplicaSummary) =>
-    !inside.some((replica) => isConnected(state.cuts, replica.replicaId, replicaId));
+    !inside.some((replica) => isConnected(state.disconnectedLinks, replica.replicaId, replicaId));
   return inside.length > 0 && outside.length > 0 && outside.every(isIsolated);
 }
 
@@ -71,14 +71,18 @@ export function listIsolateCommands(state: RegionState, region: Region): readonl
 
 /** Other sides of a partition stay cut off, as long as the region has some replica to rejoin. */
 function listReconnectCommands(state: RegionState, region: Region): readonly Command[] {
-  const { cuts, groups = [] } = state;
+  const { disconnectedLinks, groups = [] } = state;
   const { inside, outside } = splitByRegion(state, region);
   const otherGroups = groups.filter((group) => !region.replicas.some((id) => group.includes(id)));
   const keptGroups = outside.every(({ replicaId }) => otherGroups.flat().includes(replicaId))
     ? otherGroups.slice(1)
     : otherGroups;
   const joined = [...inside, ...outside].filter(({ replicaId }) => !keptGroups.flat().includes(replicaId));
-  if (inside.every((replica) => joined.every(({ replicaId }) => isConnected(cuts, replica.replicaId, replicaId))))
+  if (
+    inside.every((replica) =>
+      joined.every(({ replicaId }) => isConnected(disconnectedLinks, replica.replicaId, replicaId)),
+    )
+  )
     return [];
   return [{ kind: "heal" }, ...(keptGroups.length > 0 ? [{ kind: "partition", groups: keptGroups } as const] : [])];
 }

@@ -16,7 +16,7 @@ export function selectFollowedId(state: ViewState): string | undefined {
 
 /** The followed item, if its replicas are the ones that are shown. */
 export function selectShownItem(
-  state: ShardSelection & { readonly followed?: FollowedItem | undefined },
+  state: ShardSelection & { readonly followedItem?: FollowedItem | undefined },
 ): FollowedItem | undefined {
-  return state.followed?.shard === getShownShard(state) && !isShardOverview(state) ? state.followed : undefined;
+  return state.followedItem?.shard === getShownShard(state) && !isShardOverview(state) ? state.followedItem : undefined;
 }

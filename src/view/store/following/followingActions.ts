@@ -7,7 +7,7 @@ import type { PageState, StateChange, Transitions } from "../uiState.ts";
 
 /** Opens the Write panel, and a shard if none is open. */
 function openWritePanel(before: PageState): StateChange {
-  const state = showShard(before, before.shard ?? before.followed?.shard ?? getShownShard(before));
+  const state = showShard(before, before.shard ?? before.followedItem?.shard ?? getShownShard(before));
   return { ...state, ...openPanel(state, "write"), chosenItem: before.chosenItem };
 }
 

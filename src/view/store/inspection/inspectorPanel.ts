@@ -12,5 +12,5 @@ export function identifyMessage(
   message: Pick<MessageFrame, "id" | "from" | "to" | "sentAt">,
 ): Extract<InspectionTarget, { kind: "message" }> {
   const { id, from, to, sentAt } = message;
-  return { kind: "message", flight: id, from, to, sentAt };
+  return { kind: "message", messageId: id, from, to, sentAt };
 }

@@ -24,16 +24,16 @@ export interface VectorImportRequest {
   /** The file that was dropped or chosen, or its address on this site. */
   readonly from?: File | string;
   /** The vectors that a run needs before it can be opened. */
-  readonly wanted?: RequiredVectors;
+  readonly required?: RequiredVectors;
 }
 
 /** The vectors with which a run was made, and the function that opens the run with them. */
 export interface RequiredVectors {
   /** The source of the run as the subject of a sentence: "This link". */
-  readonly by: string;
+  readonly sourceName: string;
   readonly data: RequiredDataset;
   /** Opens the run with the vectors that were loaded. */
-  readonly goOn: (data: ImportedDataset) => Promise<void>;
+  readonly resume: (data: ImportedDataset) => Promise<void>;
 }
 
 /** The list of lost writes includes those that are at risk. */

@@ -29,8 +29,8 @@ export function addConflictMarks(
     const otherText = prices
       ? `${prices[1 - side]}. If the last write wins, ${prices[0]} is discarded`
       : "a different version";
-    const words = `${nameOf(writer)} accepted ${ownText} from ${nameOf(client)}, and the other side wrote ${otherText}`;
-    return [{ at: event.at, kind: "text", event, words, label: prices?.[side] ?? payload.name }];
+    const description = `${nameOf(writer)} accepted ${ownText} from ${nameOf(client)}, and the other side wrote ${otherText}`;
+    return [{ at: event.at, kind: "text", event, description, label: prices?.[side] ?? payload.name }];
   });
   if (added.length === 0) return lanes;
   return { ...lanes, marks: [...lanes.marks, ...added].sort((a, b) => a.event.sequence - b.event.sequence) };

@@ -1,5 +1,5 @@
 /** The lesson that a user is writing in the editor, with immutable operations on its scenes. */
-import { after, later, type Micros, micros, seconds } from "../../../base/units.ts";
+import { addTime, type Micros, maxTime, micros, seconds } from "../../../base/units.ts";
 import type { LessonMetadata, Scene } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 
@@ -7,7 +7,7 @@ export interface LessonDraft {
   /** Unique name of the lesson in the list of lessons. */
   readonly id: string;
   readonly title: string;
-  readonly facts: LessonMetadata;
+  readonly metadata: LessonMetadata;
   readonly scenes: readonly Scene[];
   readonly inputs: RunInputs;
   /** When the lesson's run ends. */
@@ -20,8 +20,8 @@ export interface LessonDraft {
 const EVENT_LOOKAHEAD = seconds(10);
 
 export function createLessonDraft(id: string, title: string, inputs: RunInputs): LessonDraft {
-  const facts = { chapter: undefined, question: "", minutes: 5, lecture: undefined, takeHome: "", tryThis: "" };
-  return { id, title, facts, scenes: [], inputs, until: micros(0), place: 0 };
+  const metadata = { chapter: undefined, question: "", minutes: 5, lecture: undefined, takeHome: "", tryThis: "" };
+  return { id, title, metadata, scenes: [], inputs, until: micros(0), place: 0 };
 }
 
 /** Rounds a scene's time to whole milliseconds, keeping it after any commands already executed at `at`. */
@@ -36,7 +36,7 @@ export function withSceneAt(lesson: LessonDraft, at: Micros): LessonDraft {
   const scene: Scene = { at, say: "", look: undefined, speed: 1, figure: undefined, notes: "", ask: undefined };
   const place = lesson.scenes.findLastIndex((other) => typeof other.at !== "number" || other.at <= at) + 1;
   const scenes = lesson.scenes.toSpliced(place, 0, scene);
-  return { ...lesson, scenes, place, until: later(lesson.until, after(at, EVENT_LOOKAHEAD)) };
+  return { ...lesson, scenes, place, until: maxTime(lesson.until, addTime(at, EVENT_LOOKAHEAD)) };
 }
 
 export function withScene(lesson: LessonDraft, index: number, scene: Scene): LessonDraft {
@@ -65,7 +65,7 @@ export function retimeScene(scene: Scene, from: Micros, at: Micros): Scene {
 }
 
 /** Lists the required texts that the author has not filled in yet. */
-export function listMissingTexts({ facts, scenes }: LessonDraft): readonly string[] {
+export function listMissingTexts({ metadata, scenes }: LessonDraft): readonly string[] {
   const sceneGaps = scenes.flatMap(({ say, ask }, index) => {
     const sceneName = `Scene ${index + 1}`;
     const missing = [
@@ -80,9 +80,9 @@ export function listMissingTexts({ facts, scenes }: LessonDraft): readonly strin
     return missing.length === 0 ? [] : [`${sceneName} is missing ${missing.join(", ")}.`];
   });
   const missingFacts = [
-    facts.question === "" ? "the question for the catalog" : "",
-    facts.takeHome === "" ? "the takeaway" : "",
-    facts.tryThis === "" ? "something to try" : "",
+    metadata.question === "" ? "the question for the catalog" : "",
+    metadata.takeHome === "" ? "the takeaway" : "",
+    metadata.tryThis === "" ? "something to try" : "",
   ].filter((part) => part !== "");
   return missingFacts.length === 0 ? sceneGaps : [...sceneGaps, `The lesson is missing ${missingFacts.join(", ")}.`];
 }

@@ -3,7 +3,7 @@
  * and seeking.
  */
 
-import { between, earlier, type Micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
+import { type Micros, minTime, seconds, timeBetween, toSeconds, ZERO } from "../../../base/units.ts";
 import { type DiagramName, isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
 import type {
   Guess,
@@ -17,7 +17,7 @@ import { selectPreviewSpan } from "./whatIfState.ts";
 
 /** A lesson that pauses at each scene and asks questions. */
 export interface GuidedLesson {
-  readonly facts: LessonMetadata;
+  readonly metadata: LessonMetadata;
   readonly scenes: readonly Scene[];
   /** When the lesson's run ends. */
   readonly until: Micros;
@@ -298,5 +298,5 @@ export function planPlaybackToStop(
   const rate = Math.min(MAX_PLAYBACK_RATE, Math.max(scenes[sceneIndex]?.speed ?? 1, distance / limit));
   const longest = seconds(rate * limit);
   // A scene can be earlier in the run than the previous scene.
-  return { from: goal > now + longest ? between(longest, goal) : earlier(now, goal), rate };
+  return { from: goal > now + longest ? timeBetween(longest, goal) : minTime(now, goal), rate };
 }

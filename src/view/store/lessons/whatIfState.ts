@@ -30,9 +30,9 @@ export interface WhatIfState {
    * The selection before the current gesture. Undefined until the user changes a value, which means that no preview is
    * shown.
    */
-  readonly before: WhatIfChoice | undefined;
+  readonly previous: WhatIfChoice | undefined;
   /** The index of the parameter that the keyboard controls. */
-  readonly marked: number;
+  readonly activeIndex: number;
   /** The outcomes of the runs that are computed, by {@link previewKey}. */
   readonly outcomes: Readonly<Record<string, WhatIfOutcome>>;
 }
@@ -49,17 +49,17 @@ export function previewKey({ id }: Pick<WhatIfState, "id">, choice: WhatIfChoice
 
 /** Returns the what-if state only if the user has changed a value. */
 export function selectActiveWhatIf({ whatIf }: Pick<WhatIfSlice, "whatIf">): WhatIfState | undefined {
-  return whatIf?.before === undefined ? undefined : whatIf;
+  return whatIf?.previous === undefined ? undefined : whatIf;
 }
 
 /** Undefined until the user has changed a value and its preview has been computed. */
 export function getSelectedOutcome(whatIf: WhatIfState | undefined): WhatIfOutcome | undefined {
-  return whatIf?.before && whatIf.outcomes[previewKey(whatIf, whatIf.chosen)];
+  return whatIf?.previous && whatIf.outcomes[previewKey(whatIf, whatIf.chosen)];
 }
 
 /** True while the preview for the selected values is still being computed. */
 export function isPreviewPending({ whatIf }: Pick<WhatIfSlice, "whatIf">): boolean {
-  return whatIf?.before !== undefined && getSelectedOutcome(whatIf) === undefined;
+  return whatIf?.previous !== undefined && getSelectedOutcome(whatIf) === undefined;
 }
 
 /** The time range of the visible preview's message diagram, if it has one. */
@@ -69,9 +69,9 @@ export function selectPreviewSpan({ whatIf, preview }: WhatIfSlice): ChronicleSp
 
 /** The write latency in milliseconds before the current gesture. Undefined if it is not measured or has not changed. */
 export function getPreviousWriteLatency(whatIf: WhatIfState | undefined): number | undefined {
-  if (whatIf?.before === undefined) return undefined;
+  if (whatIf?.previous === undefined) return undefined;
   const index = whatIf.question.results.findIndex(({ measure }) => measure.of === "writeTime");
-  const baseline = whatIf.outcomes[previewKey(whatIf, whatIf.before)]?.values[index] ?? Number.NaN;
+  const baseline = whatIf.outcomes[previewKey(whatIf, whatIf.previous)]?.values[index] ?? Number.NaN;
   return Math.abs(Math.round(baseline) - Math.round(getSelectedOutcome(whatIf)?.values[index] ?? baseline)) > 0
     ? baseline
     : undefined;
@@ -84,25 +84,25 @@ export function setWhatIfValue(
   valueIndex: number,
   isSameGesture = false,
 ): WhatIfState {
-  const { question, chosen, before, start } = whatIf;
+  const { question, chosen, previous, start } = whatIf;
   const clamped = Math.max(0, Math.min((question.numbers[number]?.values.length ?? 1) - 1, valueIndex));
   if (clamped === chosen[number]) return whatIf;
   return {
     ...whatIf,
     chosen: chosen.with(number, clamped),
-    before: before === undefined ? start : isSameGesture ? before : chosen,
-    marked: number,
+    previous: previous === undefined ? start : isSameGesture ? previous : chosen,
+    activeIndex: number,
   };
 }
 
 /** Previews the values that the question names, next to the original run's. */
 export function answerWhatIf(whatIf: WhatIfState): WhatIfState {
-  return { ...whatIf, before: whatIf.start };
+  return { ...whatIf, previous: whatIf.start };
 }
 
 /** Restores the question's first values, which closes the preview. */
 export function resetWhatIf(whatIf: WhatIfState): WhatIfState {
-  return { ...whatIf, chosen: whatIf.suggested ?? whatIf.start, before: undefined };
+  return { ...whatIf, chosen: whatIf.suggested ?? whatIf.start, previous: undefined };
 }
 
 /** Keys that decrease or increase the focused parameter, or focus the next parameter. */
@@ -110,7 +110,7 @@ export const WHAT_IF_SHORTCUTS = { "<": "less", ">": "more", n: "otherNumber" } 
 export type WhatIfKeyAction = (typeof WHAT_IF_SHORTCUTS)[keyof typeof WHAT_IF_SHORTCUTS];
 
 export function applyWhatIfKey(whatIf: WhatIfState, press: WhatIfKeyAction): WhatIfState {
-  const { marked, chosen } = whatIf;
-  if (press === "otherNumber") return { ...whatIf, marked: (marked + 1) % chosen.length };
-  return setWhatIfValue(whatIf, marked, (chosen[marked] ?? 0) + (press === "more" ? 1 : -1));
+  const { activeIndex, chosen } = whatIf;
+  if (press === "otherNumber") return { ...whatIf, activeIndex: (activeIndex + 1) % chosen.length };
+  return setWhatIfValue(whatIf, activeIndex, (chosen[activeIndex] ?? 0) + (press === "more" ? 1 : -1));
 }

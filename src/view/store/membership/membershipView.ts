@@ -45,8 +45,10 @@ export function getInitialMembersConfig({ config }: Pick<Frame, "config">): RunC
   return restrictConfig(config, replicaCount, (id) => id <= replicaCount);
 }
 
-/** The cluster settings returned by {@link withCurrentMembers}. `elders` determines the colour of each writer. */
-export type DisplayedClusterConfig = ClusterConfig & { readonly elders?: MembershipFrame["elders"] };
+/**
+ * The cluster settings returned by {@link withCurrentMembers}. `existingAtJoin` determines the colour of each writer.
+ */
+export type DisplayedClusterConfig = ClusterConfig & { readonly existingAtJoin?: MembershipFrame["existingAtJoin"] };
 
 const cache = new WeakMap<object, Pick<Frame, "config" | "replicas">>();
 
@@ -54,10 +56,10 @@ const cache = new WeakMap<object, Pick<Frame, "config" | "replicas">>();
  * Prepares a frame for display: drops replicas that have left, sets N, W and R for the current voters, and fills in
  * each replica's view of the membership. A sharded cluster keeps its target N.
  */
-export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas" | "group" | "sharded">>(
+export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas" | "membership" | "sharded">>(
   frame: Part,
 ): Part {
-  const { config, group, sharded } = frame;
+  const { config, membership: group, sharded } = frame;
   if (group === undefined) return frame;
   const cached = cache.get(frame);
   if (cached !== undefined) return { ...frame, ...cached };
@@ -67,7 +69,7 @@ export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas
     .map((replica) => ({ ...replica, status: { ...replica.status, members: replica.status.members ?? first } }));
   const isThere = (id: ReplicaId) => replicas.some(({ replicaId }) => replicaId === id);
   const among = restrictConfig(config, group.members.voters.length, isThere);
-  const cluster: DisplayedClusterConfig = { ...among.cluster, elders: group.elders };
+  const cluster: DisplayedClusterConfig = { ...among.cluster, existingAtJoin: group.existingAtJoin };
   const now = { replicas, config: sharded ? config : { ...among, cluster } };
   cache.set(frame, now);
   return { ...frame, ...now };
@@ -82,9 +84,9 @@ export function membersKnownTo({ status }: ReplicaFrame, { replicas }: Pick<Fram
 export function configForNewRun(facts: {
   readonly sharded?: Frame["sharded"];
   readonly config: RunConfig | undefined;
-  readonly group: { readonly atFirst: RunConfig } | undefined;
+  readonly membership: { readonly initialConfig: RunConfig } | undefined;
 }): RunConfig | undefined {
-  return facts.sharded?.runConfig ?? facts.group?.atFirst ?? facts.config;
+  return facts.sharded?.runConfig ?? facts.membership?.initialConfig ?? facts.config;
 }
 
 /** Returns an error message if the command would exceed the UI's replica limit. */

@@ -1,6 +1,6 @@
 /** The latency that a link has in addition to its settings, because one of its ends was moved away. */
 import type { Address } from "../../../base/ids.ts";
-import { after, type Micros, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, ZERO } from "../../../base/units.ts";
 import type { RunState } from "../runState.ts";
 
 /** A client moves with its replica, as in `model/cluster/distanceLatency.ts`. */
@@ -10,8 +10,8 @@ export function distanceBetween(
   to: Address,
 ): Micros {
   const [source, target] = [from, to].map((end) => {
-    const address = clients.find(({ clientId }) => clientId === end)?.home ?? end;
+    const address = clients.find(({ clientId }) => clientId === end)?.homeReplica ?? end;
     return replicas.find(({ replicaId }) => replicaId === address);
   });
-  return source === target ? ZERO : after(source?.conditions.distance ?? ZERO, target?.conditions.distance ?? ZERO);
+  return source === target ? ZERO : addTime(source?.conditions.distance ?? ZERO, target?.conditions.distance ?? ZERO);
 }

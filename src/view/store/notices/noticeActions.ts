@@ -2,20 +2,20 @@ import type { Micros } from "../../../base/units.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
 import type { Notice, ShownStory } from "./noticeState.ts";
 
-export function notify({ notice }: PageState, text: string, offers?: Notice["offers"]): { readonly notice: Notice } {
-  return { notice: { id: (notice?.id ?? 0) + 1, text, offers, stays: false } };
+export function notify({ notice }: PageState, text: string, action?: Notice["action"]): { readonly notice: Notice } {
+  return { notice: { id: (notice?.id ?? 0) + 1, text, action, isSticky: false } };
 }
 
 /** Clears a temporary notice after seeking or switching runs, because it no longer applies. */
 export function clearTemporaryNotice({ notice }: PageState): StateChange {
-  return notice?.stays === true ? {} : { notice: undefined };
+  return notice?.isSticky === true ? {} : { notice: undefined };
 }
 
 export const noticeActions = {
   notify,
   /** Shows a notice that stays until it is dismissed or replaced. */
   notifyUntilDismissed: (state, text: string): StateChange => ({
-    notice: { ...notify(state, text).notice, stays: true },
+    notice: { ...notify(state, text).notice, isSticky: true },
   }),
   /** Says once for each run that its script goes on after the user's command. */
   notifyThatScriptContinues: (state, runId: number | undefined): StateChange =>

@@ -6,9 +6,9 @@ import type { Micros } from "../../../base/units.ts";
 export interface Notice {
   readonly id: number;
   readonly text: string;
-  readonly offers: "undo" | "redo" | "endScript" | undefined;
+  readonly action: "undo" | "redo" | "endScript" | undefined;
   /** True when the message stays until it is dismissed or replaced. Otherwise it disappears by itself. */
-  readonly stays: boolean;
+  readonly isSticky: boolean;
 }
 
 /** Real time in milliseconds after which a notice disappears. */

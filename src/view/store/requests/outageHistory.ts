@@ -24,10 +24,10 @@ export interface OutageHistory {
 
 export const NO_OUTAGES: OutageHistory = { overall: [], byShard: [], omitted: 0, knownUntil: undefined };
 
-function isLaterOnSameBranch(previous: Frame, { frame, cut }: FrameBatch): boolean {
+function isLaterOnSameBranch(previous: Frame, { frame, branchPoint }: FrameBatch): boolean {
   const isSameBranch =
-    cut === undefined && previous.runId === frame.runId && previous.travelled.branch === frame.travelled.branch;
-  return isSameBranch && previous.virtualNow > frame.virtualNow && previous.virtualNow <= frame.travelled.end;
+    branchPoint === undefined && previous.runId === frame.runId && previous.extent.branch === frame.extent.branch;
+  return isSameBranch && previous.virtualNow > frame.virtualNow && previous.virtualNow <= frame.extent.end;
 }
 
 /** Returns a function that must be given every batch, in order. */
@@ -39,12 +39,13 @@ export function createOutageCollector(): (batch: FrameBatch, isOverview: boolean
     const source = isReal && furthest !== undefined && isLaterOnSameBranch(furthest, batch) ? furthest : frame;
     if (isReal) furthest = source;
     const { sharded, virtualNow } = source;
-    const { requests } = (isOverview ? sharded : frame.sharded && sharded?.shards[frame.sharded.shown]) ?? source;
+    const { requests } =
+      (isOverview ? sharded : frame.sharded && sharded?.shards[frame.sharded.selectedShard]) ?? source;
     return {
       overall: requests.writeOutages,
       byShard: isOverview && sharded !== undefined ? sharded.shards.map((shard) => shard.requests.writeOutages) : [],
       omitted: requests.omittedOutages,
-      knownUntil: virtualNow < frame.travelled.end ? virtualNow : undefined,
+      knownUntil: virtualNow < frame.extent.end ? virtualNow : undefined,
     };
   };
 }

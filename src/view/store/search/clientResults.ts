@@ -44,6 +44,8 @@ export function getClientResults(frame: Frame, comparison: SearchComparison, cli
 }
 
 /** True if the displayed price differs from the latest acknowledged price. */
-export function hasStalePrice({ item: { payload }, isShown, now }: MarkedResult): boolean {
-  return isShown && payload.kind === "product" && now?.kind === "product" && now.priceCents !== payload.priceCents;
+export function hasStalePrice({ item: { payload }, isShown, current }: MarkedResult): boolean {
+  return (
+    isShown && payload.kind === "product" && current?.kind === "product" && current.priceCents !== payload.priceCents
+  );
 }

@@ -1,7 +1,7 @@
 /** Says how much of a replica's data its searches reflect: the state and the texts of the index indicator. */
 import { formatCount, plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
-import { between, earlier, type Micros, micros, millis, seconds, toSeconds, ZERO } from "../../../base/units.ts";
+import { type Micros, micros, millis, minTime, seconds, timeBetween, toSeconds, ZERO } from "../../../base/units.ts";
 import { hasIndexOrRefresh, indexSettingsOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
@@ -48,7 +48,7 @@ function formatTimeLeft(remaining: Micros): string {
 }
 
 function timeUntil(end: Micros, now: Micros): Micros {
-  return between(earlier(now, end), end);
+  return timeBetween(minTime(now, end), end);
 }
 
 export const REBUILDING_LABEL = "indexing";
@@ -59,7 +59,7 @@ function describeRebuild(rebuild: IndexRebuild, vectors: number, now: Micros, wi
   if (withheld !== undefined)
     return { ...common, searchable: "rebuilding the index", brief: REBUILDING_LABEL, share: undefined };
   const remaining = timeUntil(readyAt, pausedAt ?? now);
-  const shareLeft = remaining === 0 ? 0 : Math.min(1, remaining / between(startedAt, readyAt));
+  const shareLeft = remaining === 0 ? 0 : Math.min(1, remaining / timeBetween(startedAt, readyAt));
   // Writes that arrive during a rebuild are indexed at once.
   const brief = `${formatCount(Math.max(0, vectors - Math.ceil(items * shareLeft)))} indexed`;
   const searchable = `${brief}, ${pausedAt === undefined ? `${formatTimeLeft(remaining)} left` : "paused"}`;
@@ -96,11 +96,11 @@ export function describeIndexState(
 ): IndexState | undefined {
   if (!alive || !hasIndexOrRefresh(cluster)) return undefined;
   const { searchIndex, refreshInterval = ZERO } = cluster;
-  const { indexRebuild, refresh, vectorCount, quarantined, needsCatchUp } = status;
+  const { indexRebuild, refresh, vectorCount, isQuarantined, needsCatchUp } = status;
   if (indexRebuild !== undefined) return describeRebuild(indexRebuild, vectorCount, virtualNow, withheld);
   const count = formatCount(vectorCount);
   const stored = `${count} stored`;
-  if (quarantined || needsCatchUp)
+  if (isQuarantined || needsCatchUp)
     return { kind: "unavailable", stored, ...shortTexts("not searchable", "not ready"), share: 0 };
   if (refresh !== undefined && unsearchableWrites > 0)
     return describeWait(unsearchableWrites, timeUntil(refresh.dueAt, virtualNow), refreshInterval, withheld);

@@ -23,9 +23,9 @@ export interface MarkedResult {
   readonly trueScore: number | undefined;
   readonly mark: SearchMark | undefined;
   /** The true state of a product that is wrong; undefined when it was deleted. */
-  readonly now: ItemPayload | undefined;
+  readonly current: ItemPayload | undefined;
   /** Version of the write that this replica lacks and that will correct the product; undefined when no write will. */
-  readonly awaited: Version | undefined;
+  readonly awaitedVersion: Version | undefined;
   /** True if the replica has only an older version, which is too far from the query to be returned. */
   readonly hasOlder: boolean;
   /** True for a correct product that is in the answer only because another one is missing. */
@@ -57,14 +57,14 @@ function compareResults(a: JudgedRow, b: JudgedRow): number {
 
 /** The answer of one replica as a list of products, with marks for those that are wrong or missing. */
 export function markResults(comparison: SearchComparison, answer: ReplicaAnswer): MarkedResults {
-  const { rows, strangers, columns } = buildSearchTable({ ...comparison, answers: [answer] });
-  const judged = [...rows, ...strangers].flatMap((row): readonly JudgedRow[] => {
+  const { rows, extraRows, columns } = buildSearchTable({ ...comparison, answers: [answer] });
+  const judged = [...rows, ...extraRows].flatMap((row): readonly JudgedRow[] => {
     const [cell] = row.cells;
     return cell === undefined ? [] : [{ row, cell }];
   });
   const shown = judged.filter(({ cell }) => cell.rank !== undefined);
   const absent = judged.filter(({ cell }) => cell.rank === undefined && cell.mark !== undefined);
-  const standings = new Map(comparison.standing.map((entry) => [entry.id, entry]));
+  const standings = new Map(comparison.latestItems.map((entry) => [entry.id, entry]));
   const held = new Map(answer.neighbours.map(({ id, item }) => [id, item]));
   const substitutes = shown
     .filter(({ row, cell }) => row.rank === undefined && cell.mark === undefined)
@@ -79,8 +79,8 @@ export function markResults(comparison: SearchComparison, answer: ReplicaAnswer)
       score: cell.score ?? row.score,
       trueScore: row.rank === undefined ? undefined : row.score,
       mark,
-      now: mark === undefined || mark === "unconfirmed" ? undefined : status?.payload,
-      awaited: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? status?.version : undefined,
+      current: mark === undefined || mark === "unconfirmed" ? undefined : status?.payload,
+      awaitedVersion: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? status?.version : undefined,
       hasOlder: !isShown && answer.older?.includes(row.item.id) === true,
       isSubstitute: substitutes.some((substitute) => substitute.row === row),
     };
@@ -101,7 +101,7 @@ function wouldRankInTopK({ neighbours }: ReplicaAnswer, k: number, { score }: Ju
  * drops an item whose version one of them has superseded. Other fields come from the first replica.
  */
 export function mergeReplicaAnswers(
-  { answers, k, standing }: SearchComparison,
+  { answers, k, latestItems }: SearchComparison,
   took: readonly ReplicaId[],
   isConfirmed: boolean,
 ): ReplicaAnswer | undefined {
@@ -115,7 +115,7 @@ export function mergeReplicaAnswers(
       newest.set(neighbour.id, neighbour);
   }
   const isReplaced = (neighbour: JudgedNeighbour) => {
-    const status = standing.find(({ id }) => id === neighbour.id);
+    const status = latestItems.find(({ id }) => id === neighbour.id);
     const isOld = status !== undefined && (status.deleted || compareVersions(neighbour.version, status.version) < 0);
     return (
       isOld &&

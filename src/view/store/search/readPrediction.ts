@@ -41,14 +41,14 @@ function describePolicy(cluster: ClusterConfig): string {
 }
 
 interface ReadPredictor {
-  readonly words: (cluster: ClusterConfig) => string;
+  readonly describe: (cluster: ClusterConfig) => string;
   readonly answer: (facts: ReadFacts, client: ClientFrame) => ReadPrediction;
 }
 
 const PREDICTORS: Readonly<Record<ClusterKind, ReadPredictor>> = {
-  led: { words: (cluster) => `Read policy: ${describePolicy(cluster)}.`, answer: predictByPolicy },
+  led: { describe: (cluster) => `Read policy: ${describePolicy(cluster)}.`, answer: predictByPolicy },
   leaderless: {
-    words: (cluster) =>
+    describe: (cluster) =>
       forwardsSearches(cluster)
         ? "The coordinator forwards a search to one random replica, which may be itself."
         : "All replicas are asked. The first R replies are merged, keeping each item’s latest version.",
@@ -58,7 +58,7 @@ const PREDICTORS: Readonly<Record<ClusterKind, ReadPredictor>> = {
 
 /** A sentence about how a client's search is answered in this cluster. */
 export function describeReadPath(cluster: ClusterConfig): string {
-  return PREDICTORS[kindOfCluster(cluster)].words(cluster);
+  return PREDICTORS[kindOfCluster(cluster)].describe(cluster);
 }
 
 /** The replica that would answer a client's search now, or the reason why no replica would. */
@@ -70,7 +70,7 @@ export interface ReadPrediction {
 }
 
 /** The reason why a client asks a replica that is not the nearest one. */
-function explainRouting({ sharded }: ReadFacts, { clientId, home }: ClientFrame, replicaName: string): string {
+function explainRouting({ sharded }: ReadFacts, { clientId, homeReplica }: ClientFrame, replicaName: string): string {
   const clientName = shownName(clientId);
   switch (sharded?.config.routing) {
     case "random":
@@ -78,17 +78,17 @@ function explainRouting({ sharded }: ReadFacts, { clientId, home }: ClientFrame,
     case "leastBusy":
       return `${clientName} asks the replica on the least busy machine, most recently ${replicaName}`;
     default:
-      return `${clientName} has not heard from ${shownName(home)} recently, so it asks ${replicaName}`;
+      return `${clientName} has not heard from ${shownName(homeReplica)} recently, so it asks ${replicaName}`;
   }
 }
 
-function reaches({ cuts }: ReadFacts, a: Address, b: Address): boolean {
-  return a === b || isConnected(cuts, a, b);
+function reaches({ disconnectedLinks }: ReadFacts, a: Address, b: Address): boolean {
+  return a === b || isConnected(disconnectedLinks, a, b);
 }
 
 /** True when a replica runs, is not paused, and has no damaged log. */
 function canServe({ alive, status }: ReplicaFrame): boolean {
-  return alive && !status.conditions.paused && !status.quarantined;
+  return alive && !status.conditions.paused && !status.isQuarantined;
 }
 
 function noAnswer(reason: string): ReadPrediction {
@@ -106,7 +106,9 @@ function afterRefusals(facts: ReadFacts, { clientId, readsAt }: ClientFrame): Re
     replicas.findIndex(({ replicaId }) => replicaId >= readsAt),
   );
   const ringOrder = [...replicas.slice(first), ...replicas.slice(0, first)];
-  const taker = ringOrder.find(({ replicaId, refuses }) => refuses !== true || !reaches(facts, clientId, replicaId));
+  const taker = ringOrder.find(
+    ({ replicaId, refusesConnections }) => refusesConnections !== true || !reaches(facts, clientId, replicaId),
+  );
   return taker?.replicaId ?? readsAt;
 }
 
@@ -159,7 +161,7 @@ function tallyReadQuorum(
     excluded: conditions?.excluded,
   }).readQuorum(coordinator);
   const tally = tallyQuorum(quorum, listReplicaIds(reachable));
-  return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
+  return { ...tally, answering: reachable.filter(({ replicaId }) => tally.electorate.includes(replicaId)) };
 }
 
 function predictLeaderRead(facts: ReadFacts, client: ClientFrame, isConfirmed: boolean): ReadPrediction {
@@ -171,10 +173,10 @@ function predictLeaderRead(facts: ReadFacts, client: ClientFrame, isConfirmed: b
   const leader = leaders[0];
   if (leader === undefined) return noAnswer(`${clientName} cannot reach a leader, so it gets no answer.`);
   const name = shownName(leader.replicaId);
-  const { reached, needed } = tallyReadQuorum(facts, leader.replicaId);
-  if (isConfirmed && reached < needed) {
+  const { count, needed } = tallyReadQuorum(facts, leader.replicaId);
+  if (isConfirmed && count < needed) {
     return noAnswer(
-      `${name} reaches only ${reached} of the ${needed} replicas needed to confirm its leadership, so it does not answer.`,
+      `${name} reaches only ${count} of the ${needed} replicas needed to confirm its leadership, so it does not answer.`,
     );
   }
   return {
@@ -196,14 +198,14 @@ function predictQuorumRead(
   const coordinator = findQueriedReplica(facts, client);
   if ("reason" in coordinator) return coordinator;
   const { replicaId } = coordinator;
-  const { answering, reached, needed } = tallyReadQuorum(facts, replicaId);
-  if (reached < needed) {
+  const { answering, count, needed } = tallyReadQuorum(facts, replicaId);
+  if (count < needed) {
     return noAnswer(
-      `${shownName(replicaId)} reaches only ${reached} of the ${needed} replicas in a read quorum, so it cannot answer.`,
+      `${shownName(replicaId)} reaches only ${count} of the ${needed} replicas in a read quorum, so it cannot answer.`,
     );
   }
   const peers = answering.filter((replica) => replica !== coordinator);
-  return combine(facts, [coordinator, ...peers.slice(0, needed - 1)], reached);
+  return combine(facts, [coordinator, ...peers.slice(0, needed - 1)], count);
 }
 
 function pickMostUpToDate({ config }: ReadFacts, took: Responders, responders: number): ReadPrediction {
@@ -285,7 +287,9 @@ function predictByPolicy(facts: ReadFacts, client: ClientFrame): ReadPrediction 
   if ("reason" in target) return target;
   const [name, clientName] = [shownName(target.replicaId), shownName(clientId)];
   const routing =
-    target.replicaId === client.home ? `${clientName}’s local replica is ${name}` : explainRouting(facts, client, name);
+    target.replicaId === client.homeReplica
+      ? `${clientName}’s local replica is ${name}`
+      : explainRouting(facts, client, name);
   const wait = describeWait(facts, target, client);
   const reason = wait === undefined ? `${routing}, and ${POLICY_TEXT[readPolicy]}.` : `${routing}. ${wait}`;
   return { replicaId: target.replicaId, reason, waits: wait === undefined ? "no" : "yes" };

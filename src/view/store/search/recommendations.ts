@@ -67,7 +67,7 @@ export const NO_RECOMMENDATIONS: RecommendationList = {
 
 function markOf(
   neighbour: JudgedNeighbour,
-  status: SearchComparison["standing"][number] | undefined,
+  status: SearchComparison["latestItems"][number] | undefined,
   answer: ReplicaAnswer | undefined,
 ): RecommendationMark | undefined {
   const mark = classifyReturnedItem(neighbour, status, answer);
@@ -91,8 +91,8 @@ function whyAbsent(
 ): Absence {
   if (answer.neighbours.some((neighbour) => neighbour.id === id))
     return cards.some(isFault) ? "displaced" : "unconfirmed";
-  const loss = getLossMark(comparison.standing.find((entry) => entry.id === id));
-  const score = comparison.truth.find((entry) => entry.id === id)?.score;
+  const loss = getLossMark(comparison.latestItems.find((entry) => entry.id === id));
+  const score = comparison.trueNearest.find((entry) => entry.id === id)?.score;
   return classifyMissingItem(answer, id, { loss, k: comparison.k, score });
 }
 
@@ -106,10 +106,10 @@ export function buildRecommendations(
   const nearestOthers = (neighbours: readonly JudgedNeighbour[]) =>
     neighbours.filter(({ id }) => id !== itemId).slice(0, k);
   const answer = comparison.answers.find((entry) => entry.replicaId === replicaId);
-  const truth = nearestOthers(comparison.truth);
+  const truth = nearestOthers(comparison.trueNearest);
   const shown = answer?.alive === true ? nearestOthers(answer.neighbours) : [];
-  const standings = new Map(comparison.standing.map((status) => [status.id, status]));
-  const truths = new Map(comparison.truth.map(({ id, item }) => [id, item]));
+  const standings = new Map(comparison.latestItems.map((status) => [status.id, status]));
+  const truths = new Map(comparison.trueNearest.map(({ id, item }) => [id, item]));
   const cards = shown.map((neighbour) => {
     const { id, item } = neighbour;
     return { item, mark: markOf(neighbour, standings.get(id), answer), truth: truths.get(id) };
@@ -138,11 +138,11 @@ export function buildRecommendations(
 export type ProductStatus = "known" | "deleted" | "unconfirmed" | "atRisk" | "lost" | "deleteLost" | "nowhere";
 
 /** The state of the product `itemId`, found by a search with its own embedding. */
-export function getProductStatus({ answers, standing }: SearchComparison, itemId: string): ProductStatus {
-  const status = standing.find(({ id }) => id === itemId);
+export function getProductStatus({ answers, latestItems }: SearchComparison, itemId: string): ProductStatus {
+  const status = latestItems.find(({ id }) => id === itemId);
   if (status !== undefined) {
     if (status.atRisk) return "atRisk";
-    if (status.lost) return status.deleted ? "deleteLost" : "lost";
+    if (status.isLost) return status.deleted ? "deleteLost" : "lost";
     return status.deleted ? "deleted" : "known";
   }
   const isHeld = answers.some(({ alive, neighbours }) => alive && neighbours.some(({ id }) => id === itemId));

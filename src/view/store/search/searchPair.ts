@@ -27,14 +27,14 @@ export interface ReplicaSearch extends SearchColumn {
 
 /** Returns undefined if the replica is not a member. */
 export function judgeReplicaSearch({ comparison, paths }: PairedSearch, id: ReplicaId): ReplicaSearch | undefined {
-  const { columns, rows, strangers, outOf } = buildSearchTable(comparison);
+  const { columns, rows, extraRows, outOf } = buildSearchTable(comparison);
   const slot = columns.findIndex(({ replicaId }) => replicaId === id);
   const [column, answer] = [columns[slot], comparison.answers[slot]];
   if (column === undefined || answer === undefined) return undefined;
-  const marks = new Map([...rows, ...strangers].map(({ item, cells }) => [item.id, cells[slot]?.mark]));
+  const marks = new Map([...rows, ...extraRows].map(({ item, cells }) => [item.id, cells[slot]?.mark]));
   const { neighbours, alive } = answer;
   const absent = alive
-    ? comparison.truth.filter((match) => neighbours.every((neighbour) => neighbour.id !== match.id))
+    ? comparison.trueNearest.filter((match) => neighbours.every((neighbour) => neighbour.id !== match.id))
     : [];
   const items = [...neighbours, ...absent].map(({ item, score }, position) => ({
     id: item.id,

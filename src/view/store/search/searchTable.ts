@@ -45,7 +45,7 @@ export interface SearchCell {
   /** Number of ranks below the true rank; negative above it, and 0 for an item without a true rank. */
   readonly shift: number;
   /** True when the order of this item among the true ones is wrong, not only its rank. */
-  readonly moved: boolean;
+  readonly isReordered: boolean;
 }
 
 /** Number of faults of each kind in one answer. */
@@ -73,7 +73,7 @@ interface SearchTable {
   readonly columns: readonly SearchColumn[];
   readonly rows: readonly SearchRow[];
   /** Items that some replica returned although they do not belong to the answer. */
-  readonly strangers: readonly SearchRow[];
+  readonly extraRows: readonly SearchRow[];
   /** Number of items in the true answer, with which `recall` is compared. */
   readonly outOf: number;
   /** The marks that occur in the table, for its legend. */
@@ -83,14 +83,14 @@ interface SearchTable {
   readonly hasShifted: boolean;
 }
 
-type ItemStatus = SearchComparison["standing"][number];
+type ItemStatus = SearchComparison["latestItems"][number];
 
 export type LossMark = "atRisk" | "lost";
 
 /** Undefined if the cluster can still keep the item's newest acknowledged write. */
 export function getLossMark(status: ItemStatus | undefined): LossMark | undefined {
   if (status?.atRisk) return "atRisk";
-  return status?.lost ? "lost" : undefined;
+  return status?.isLost ? "lost" : undefined;
 }
 
 export function isLossMark(mark: SearchMark | undefined): mark is LossMark {
@@ -116,7 +116,7 @@ export function classifyReturnedItem(
 /** The items of one answer by their ids, each with its rank there. */
 type RankedItems = ReadonlyMap<
   string,
-  { readonly found: JudgedNeighbour; readonly rank: number; readonly moved: boolean }
+  { readonly neighbour: JudgedNeighbour; readonly rank: number; readonly isReordered: boolean }
 >;
 
 /** A row's item, with its ground truth. */
@@ -136,19 +136,19 @@ function cellOf(
   if (ranked === undefined) {
     const isLacked = alive && trueRank !== undefined;
     const mark = isLacked ? classifyMissingItem(answer, id, { loss: getLossMark(standing), k, score }) : undefined;
-    return { replicaId, alive, rank: undefined, mark, shift: 0, moved: false };
+    return { replicaId, alive, rank: undefined, mark, shift: 0, isReordered: false };
   }
   const shift = trueRank === undefined ? 0 : ranked.rank - trueRank;
-  const mark = classifyReturnedItem(ranked.found, standing, answer);
+  const mark = classifyReturnedItem(ranked.neighbour, standing, answer);
   // When an item is at its true rank, no movement is visible. The items that passed it show it instead.
   return {
     replicaId,
     alive,
     rank: ranked.rank,
-    score: ranked.found.score,
+    score: ranked.neighbour.score,
     mark,
     shift,
-    moved: ranked.moved && shift !== 0,
+    isReordered: ranked.isReordered && shift !== 0,
   };
 }
 
@@ -220,11 +220,16 @@ function rankItems({ neighbours }: ReplicaAnswer, truth: ReadonlyMap<string, rea
     return [{ id, trueRank, isTrue: compareVersions(version, trueVersion) === 0, isInPlace: trueRank === index + 1 }];
   });
   const moved = findReorderedItems(returned);
-  return new Map(neighbours.map((found, index) => [found.id, { found, rank: index + 1, moved: moved.has(found.id) }]));
+  return new Map(
+    neighbours.map((neighbour, index) => [
+      neighbour.id,
+      { neighbour, rank: index + 1, isReordered: moved.has(neighbour.id) },
+    ]),
+  );
 }
 
 function findUnexpectedItems(comparison: SearchComparison): readonly JudgedNeighbour[] {
-  const trueIds = new Set(comparison.truth.map(({ id }) => id));
+  const trueIds = new Set(comparison.trueNearest.map(({ id }) => id));
   const best = new Map<string, { readonly rank: number; readonly neighbour: JudgedNeighbour }>();
   for (const { alive, neighbours } of comparison.answers) {
     if (!alive) continue;
@@ -259,7 +264,7 @@ function countFaults(rows: readonly SearchRow[], slot: number): SearchFaults {
     unconfirmed: count("unconfirmed"),
     atRisk: count("atRisk"),
     lost: count("lost"),
-    moved: cells.filter(({ moved }) => moved).length,
+    moved: cells.filter(({ isReordered }) => isReordered).length,
   };
 }
 
@@ -270,7 +275,7 @@ export function isAnswerWrong({ alive, faults }: Pick<SearchColumn, "alive" | "f
 
 /** True when some answer is wrong about this item, or has moved it. */
 export function rowHasDifference({ cells, rank }: SearchRow): boolean {
-  return rank === undefined || cells.some(({ mark, moved }) => mark !== undefined || moved);
+  return rank === undefined || cells.some(({ mark, isReordered }) => mark !== undefined || isReordered);
 }
 
 /** The sentence in place of `hiddenCount` rows without differences, when only differences are shown. */
@@ -287,10 +292,10 @@ export function describeHiddenRows(hiddenCount: number, running: number): string
 
 /** Compares the answers of all replicas item by item, and marks their faults. */
 export function buildSearchTable(comparison: SearchComparison): SearchTable {
-  const { truth, answers, k } = comparison;
-  const standings = new Map(comparison.standing.map((status) => [status.id, status]));
-  const trueRanks = new Map(truth.map(({ id, version }, index) => [id, [index + 1, version] as const]));
-  const rankings = answers.map((answer) => ({ answer, places: rankItems(answer, trueRanks) }));
+  const { trueNearest, answers, k } = comparison;
+  const standings = new Map(comparison.latestItems.map((status) => [status.id, status]));
+  const trueRanks = new Map(trueNearest.map(({ id, version }, index) => [id, [index + 1, version] as const]));
+  const rankings = answers.map((answer) => ({ answer, ranking: rankItems(answer, trueRanks) }));
   const rowOf = ({ item, score }: JudgedNeighbour, rank: number | undefined): SearchRow => {
     const sought = {
       id: item.id,
@@ -298,11 +303,11 @@ export function buildSearchTable(comparison: SearchComparison): SearchTable {
       trueRank: rank,
       standing: getGroundTruth(standings, item, rank !== undefined),
     };
-    return { item, score, rank, cells: rankings.map(({ answer, places }) => cellOf(sought, answer, places, k)) };
+    return { item, score, rank, cells: rankings.map(({ answer, ranking }) => cellOf(sought, answer, ranking, k)) };
   };
-  const rows = truth.map((neighbour, index) => rowOf(neighbour, index + 1));
-  const strangers = findUnexpectedItems(comparison).map((neighbour) => rowOf(neighbour, undefined));
-  const allRows = [...rows, ...strangers];
+  const rows = trueNearest.map((neighbour, index) => rowOf(neighbour, index + 1));
+  const extraRows = findUnexpectedItems(comparison).map((neighbour) => rowOf(neighbour, undefined));
+  const allRows = [...rows, ...extraRows];
   const cells = allRows.flatMap((row) => row.cells);
   const usedMarks = new Set(cells.map(({ mark }) => mark));
   return {
@@ -313,11 +318,11 @@ export function buildSearchTable(comparison: SearchComparison): SearchTable {
       faults: countFaults(allRows, slot),
     })),
     rows,
-    strangers,
+    extraRows,
     outOf: rows.length,
     marks: SEARCH_MARKS.filter((mark) => usedMarks.has(mark)),
-    hasMoved: cells.some(({ moved }) => moved),
-    hasShifted: cells.some(({ moved, shift }) => !moved && shift !== 0),
+    hasMoved: cells.some(({ isReordered }) => isReordered),
+    hasShifted: cells.some(({ isReordered, shift }) => !isReordered && shift !== 0),
   };
 }
 
@@ -329,7 +334,7 @@ function getGroundTruth(
 ): ItemStatus | undefined {
   const status = standings.get(item.id);
   if (status !== undefined || !isTrue) return status;
-  return { id: item.id, version: item.version, deleted: false, lost: false };
+  return { id: item.id, version: item.version, deleted: false, isLost: false };
 }
 
 const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [

@@ -14,12 +14,12 @@ function findLossQuestion(feed: readonly ClusterEvent[], id: string, version: Ve
 
 /** The "Why" query for a marked cell, about the lost or unapplied write. Undefined if there is nothing to explain. */
 export function findWhyQuestion(
-  { at, standing, answers }: SearchComparison,
+  { at, latestItems, answers }: SearchComparison,
   { replicaId, mark }: SearchCell,
   id: string,
   feed: readonly ClusterEvent[],
 ): WhyQuestion | undefined {
-  const version = standing.find((entry) => entry.id === id)?.version;
+  const version = latestItems.find((entry) => entry.id === id)?.version;
   // A write that some disk still has is not in the feed as lost yet.
   if (isLossMark(mark))
     return (

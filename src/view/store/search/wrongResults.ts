@@ -37,8 +37,12 @@ export interface WrongResultCounts {
   readonly inexact: number;
 }
 
-export function countWrongResults({ sharded, customers }: Pick<ViewState, "sharded" | "customers">): WrongResultCounts {
-  if (sharded === undefined) return { stale: customers?.stale ?? 0, wrong: 0, inexact: customers?.skipped ?? 0 };
-  const { wrong, partial, inexact } = sharded.served;
+export function countWrongResults({
+  sharded,
+  searchQuality,
+}: Pick<ViewState, "sharded" | "searchQuality">): WrongResultCounts {
+  if (sharded === undefined)
+    return { stale: searchQuality?.stale ?? 0, wrong: 0, inexact: searchQuality?.skipped ?? 0 };
+  const { wrong, partial, inexact } = sharded.searchCounts;
   return { stale: 0, wrong: wrong - inexact + partial, inexact };
 }

@@ -14,9 +14,9 @@ export type Selection =
 
 /** A machine or zone change whose effect the user is previewing. `dark` is a zone outage. */
 export type HypotheticalChange =
-  | { readonly what: "dies" | "leaves"; readonly machine: MachineId }
-  | { readonly what: "joins" }
-  | { readonly what: "dark"; readonly zone: string };
+  | { readonly kind: "dies" | "leaves"; readonly machine: MachineId }
+  | { readonly kind: "joins" }
+  | { readonly kind: "dark"; readonly zone: string };
 
 export interface SelectionState {
   readonly selection: Selection | undefined;

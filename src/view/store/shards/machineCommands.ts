@@ -26,8 +26,8 @@ export function withRemainingMembers(
 }
 
 /** Replaces the visible shard's replica ids with the ids of their machines. */
-function retargetToMachines(command: Command, { shards, shown, machines }: ShardedClusterFrame): Command {
-  const machineOf = (copy: ReplicaId): MachineId => shards[shown]?.copies[slotOf(copy)]?.machine ?? copy;
+function retargetToMachines(command: Command, { shards, selectedShard, machines }: ShardedClusterFrame): Command {
+  const machineOf = (copy: ReplicaId): MachineId => shards[selectedShard]?.replicas[slotOf(copy)]?.machine ?? copy;
   const placeOf = (member: Address): Address => (isReplica(member) ? machineOf(member) : member);
   if ("replicaId" in command) return { ...command, replicaId: machineOf(command.replicaId) };
   switch (command.kind) {
@@ -61,6 +61,6 @@ export function routeCommand(selection: ShardSelection, command: UserCommand): R
   if (sharded === undefined) return { command };
   const resolved = withController(command, sharded);
   if (isShardOverview(selection)) return { command: resolved };
-  if (isForOneShard(command)) return { command, shard: sharded.shown };
+  if (isForOneShard(command)) return { command, shard: sharded.selectedShard };
   return resolved.kind === "nextMessage" ? { command } : { command: retargetToMachines(resolved, sharded) };
 }

@@ -13,8 +13,8 @@ import type { Feature } from "../../../model/protocol/config/featureTable.ts";
 import { findOverloadOption, withoutOverloadOptions } from "../../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import {
+  BROWSER_HEAL_DELAY,
   DEFAULT_SHARDS,
-  PAGE_HEAL_DELAY,
   type Placement,
   type ShardsConfig,
 } from "../../../model/protocol/shards/shards.ts";
@@ -69,7 +69,11 @@ export function getShardedReplayBlocker({ config, commands }: RunInputs): string
 
 /** The default shard settings for this replication factor. */
 function shardsFor(replicaCount: number): ShardsConfig {
-  return { ...DEFAULT_SHARDS, machines: Math.max(DEFAULT_SHARDS.machines, replicaCount), healAfter: PAGE_HEAL_DELAY };
+  return {
+    ...DEFAULT_SHARDS,
+    machines: Math.max(DEFAULT_SHARDS.machines, replicaCount),
+    healAfter: BROWSER_HEAL_DELAY,
+  };
 }
 
 /**

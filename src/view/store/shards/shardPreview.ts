@@ -6,7 +6,7 @@ import type { JudgedNeighbour } from "../../../model/protocol/search/searchCompa
 import { mergeNeighbours, mergeOutcomes } from "../../../model/protocol/shards/mergeRules.ts";
 import type { MergedItems, ShardComparison, ShardedComparison } from "../../../model/protocol/shards/shardSearch.ts";
 import type { JudgedInShard, MergedAnswer, MissedNeighbour } from "../../../model/protocol/shards/shards.ts";
-import { nameAsListed, shownName } from "../../names/shownNames.ts";
+import { shownName, withListedNames } from "../../names/shownNames.ts";
 import { isConnected } from "../clusterSelectors.ts";
 import { getAnswerViaReplica } from "../search/clientResults.ts";
 import { type MarkedResult, markResults } from "../search/markedResults.ts";
@@ -26,7 +26,7 @@ export interface PreviewPart extends AnswerPart {
   /** Why the shard gives no answer, although the client reaches one of its replicas. */
   readonly reason: string | undefined;
   /** True for a silent shard that will answer once a replica has newer data. */
-  readonly waits: boolean;
+  readonly isWaiting: boolean;
 }
 
 /** A merged answer that takes no time. */
@@ -42,7 +42,7 @@ interface ShardAnswer {
   /** Undefined if the search does not query the shard. */
   readonly part?: PreviewPart;
   readonly neighbours: readonly JudgedNeighbour[];
-  readonly marked: readonly MarkedResult[];
+  readonly results: readonly MarkedResult[];
 }
 
 function predictShardRead({ facts, targets }: ShardComparison, client: ClientId): ReadPrediction {
@@ -60,13 +60,13 @@ function findFault(
 ): MachineFault | undefined {
   const name = shownName(replicaId);
   if (!alive) return { name, state: "down" };
-  if (!isConnected(facts.cuts, client, replicaId)) return { name, state: "unreachable" };
+  if (!isConnected(facts.disconnectedLinks, client, replicaId)) return { name, state: "unreachable" };
   return status.conditions.paused ? { name, state: "paused" } : undefined;
 }
 
 function previewShard(shardSearch: ShardComparison, { client, at }: ShardedComparison): ShardAnswer {
   const { shard, exclusion, facts, comparison } = shardSearch;
-  if (exclusion === "notAsked") return { shard, neighbours: [], marked: [] };
+  if (exclusion === "notAsked") return { shard, neighbours: [], results: [] };
   const { replicaId, reason, waits } = predictShardRead(shardSearch, client);
   const isAnswered = exclusion === undefined && replicaId !== undefined && waits !== "yes";
   const answer = isAnswered ? getAnswerViaReplica(comparison, facts, replicaId) : undefined;
@@ -76,60 +76,60 @@ function previewShard(shardSearch: ShardComparison, { client, at }: ShardedCompa
     shard,
     outcome: exclusion ?? (answer ? "answered" : "silent"),
     endedAt: at,
-    asked: isAnswered ? [{ copy: replicaId, at }] : [],
+    queriedReplicas: isAnswered ? [{ replica: replicaId, at }] : [],
     faults,
     reason: answer === undefined && faults.length < replicas.length ? reason : undefined,
-    waits: waits === "yes",
+    isWaiting: waits === "yes",
   };
   return {
     shard,
     part,
     neighbours: answer?.neighbours ?? [],
-    marked: answer ? markResults(comparison, answer).products : [],
+    results: answer ? markResults(comparison, answer).products : [],
   };
 }
 
-function judgeFound(answer: ShardAnswer | undefined, id: string): Pick<JudgedInShard, "fault" | "now"> {
-  const { mark, now } = answer?.marked.find(({ item }) => item.id === id) ?? {};
+function judgeFound(answer: ShardAnswer | undefined, id: string): Pick<JudgedInShard, "fault" | "latestPayload"> {
+  const { mark, current: now } = answer?.results.find(({ item }) => item.id === id) ?? {};
   if (mark === undefined || mark === "unconfirmed") return {};
-  return now === undefined ? { fault: "ghost" } : { fault: "outdated", now };
+  return now === undefined ? { fault: "ghost" } : { fault: "outdated", latestPayload: now };
 }
 
 /** Undefined if the item was merely displaced, by a newer write or by a wrong item. */
 function explainAbsence(answer: ShardAnswer | undefined, id: string): MissedNeighbour["why"] | undefined {
   if (answer?.part === undefined) return "notAsked";
   if (answer.part.outcome !== "answered") return answer.part.outcome;
-  const mark = answer.marked.find(({ item, isShown }) => item.id === id && !isShown)?.mark;
+  const mark = answer.results.find(({ item, isShown }) => item.id === id && !isShown)?.mark;
   if (isLossMark(mark) || mark === "missing") return "missing";
   return mark === "unsearchable" || mark === "skipped" ? mark : undefined;
 }
 
 export function buildShardPreview(shardedSearch: ShardedComparison): ShardPreview {
   const { at, client, k, partialAnswers, shards } = shardedSearch;
-  const answers = shards.map((part) => nameAsListed(part.names, () => previewShard(part, shardedSearch)));
+  const answers = shards.map((part) => withListedNames(part.names, () => previewShard(part, shardedSearch)));
   const parts = answers.flatMap(({ part }) => part ?? []);
-  const afterWaiting = parts.map((part): AnswerPart => (part.waits ? { ...part, outcome: "answered" } : part));
+  const afterWaiting = parts.map((part): AnswerPart => (part.isWaiting ? { ...part, outcome: "answered" } : part));
   const outcome = mergeOutcomes(afterWaiting, partialAnswers);
-  const best = mergeNeighbours(
-    shards.map(({ shard, comparison }) => ({ shard, neighbours: comparison.truth })),
+  const trueNearest = mergeNeighbours(
+    shards.map(({ shard, comparison }) => ({ shard, neighbours: comparison.trueNearest })),
     k,
   );
   const search = { number: 0, client, askedAt: at, endedAt: at, outcome, parts };
-  if (outcome === "none") return { ...search, neighbours: [], items: { returned: [], best } };
+  if (outcome === "none") return { ...search, neighbours: [], items: { returned: [], trueNearest } };
   const merged = mergeNeighbours(answers, k);
   return {
     ...search,
     neighbours: merged.map(({ item: _, ...hit }) => ({ ...hit, ...judgeFound(answers[hit.shard], hit.id) })),
-    missing: best.flatMap(({ id, shard }) => {
+    missing: trueNearest.flatMap(({ id, shard }) => {
       const why = merged.some((hit) => hit.id === id) ? undefined : explainAbsence(answers[shard], id);
       return why === undefined ? [] : { id, shard, why };
     }),
     losses: new Map(
-      answers.flatMap(({ marked }) =>
-        marked.flatMap(({ mark, item }) => (isLossMark(mark) ? [[item.id, mark] as const] : [])),
+      answers.flatMap(({ results }) =>
+        results.flatMap(({ mark, item }) => (isLossMark(mark) ? [[item.id, mark] as const] : [])),
       ),
     ),
-    truth: best.map(({ id, shard }) => ({ id, shard })),
-    items: { returned: merged.map(({ item }) => item), best },
+    trueNearest: trueNearest.map(({ id, shard }) => ({ id, shard })),
+    items: { returned: merged.map(({ item }) => item), trueNearest },
   };
 }

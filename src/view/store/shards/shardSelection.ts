@@ -19,12 +19,12 @@ export interface ShardSelection {
 
 /** The overview stays after a shard is selected, until the first frame for that shard arrives. */
 export function isShardOverview({ sharded, shard, allShards }: ShardSelection): boolean {
-  return sharded !== undefined && (shard === undefined || (sharded.shown !== shard && allShards !== undefined));
+  return sharded !== undefined && (shard === undefined || (sharded.selectedShard !== shard && allShards !== undefined));
 }
 
 /** The shard whose events, numbers and replicas the frame or the store has. An unsharded cluster is shard 0. */
 export function getShownShard({ sharded }: Pick<ShardSelection, "sharded">): number {
-  return sharded?.shown ?? 0;
+  return sharded?.selectedShard ?? 0;
 }
 
 /** The names for `shownName`. Compare and the drill show other runs than the open one. */
@@ -38,17 +38,18 @@ export function selectShownNames(
 export function selectNamingKey(state: ShardSelection): string {
   const { sharded } = state;
   if (sharded === undefined || isShardOverview(state)) return "";
-  return `${sharded.shown} ${sharded.arrived.filter(({ shard }) => shard === sharded.shown).length}`;
+  return `${sharded.selectedShard} ${sharded.completedMoves.filter(({ shard }) => shard === sharded.selectedShard).length}`;
 }
 
 /** Measures of a shard's trouble, the most serious first. */
 const TROUBLES: readonly ((shard: ShardFrame) => number)[] = [
-  ({ broken }) => broken.filter(({ brokenPromise }) => brokenPromise).length,
-  ({ strength }) => Number(strength.isBlocked === true || strength.together < strength.needed),
+  ({ violatedVerdicts }) => violatedVerdicts.filter(({ brokenPromise }) => brokenPromise).length,
+  ({ quorumHealth }) =>
+    Number(quorumHealth.isBlocked === true || quorumHealth.connectedVoters < quorumHealth.requiredVoters),
   ({ counters, doomedWrites, stranded }) => counters.acknowledgedWritesLost + doomedWrites + (stranded?.count ?? 0),
   ({ leader, leaderships }) => Number(leader === undefined && leaderships.length > 0),
   ({ requests }) => countUnsuccessful(requests.writes),
-  ({ strength }) => strength.voters - strength.together,
+  ({ quorumHealth }) => quorumHealth.voters - quorumHealth.connectedVoters,
 ];
 
 /** The shard that is in the most serious trouble, or else the first shard. */

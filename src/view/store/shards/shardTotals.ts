@@ -22,29 +22,29 @@ function marksOf({ commands }: ShardedClusterFrame): readonly LaneMark[] {
       fact: { kind: "commandDone", command: resolved, ...origin },
     });
     const label = resolved.kind === "addMachine" ? "joins" : resolved.kind === "removeMachine" ? "leaves" : mark?.label;
-    return mark === undefined ? [] : [{ ...mark, ofStore: { shard, isAimed }, ...(label && { label }) }];
+    return mark === undefined ? [] : [{ ...mark, clusterWide: { shard, isAimed }, ...(label && { label }) }];
   });
 }
 
 /** Computes cluster-wide values for the fields that a frame reports for only one shard. */
 export function aggregateShards(
-  frame: Pick<Frame, "counters" | "runId" | "virtualNow" | "travelled">,
+  frame: Pick<Frame, "counters" | "runId" | "virtualNow" | "extent">,
   sharded: ShardedClusterFrame,
-  before: Pick<RunState, "runId" | "travelled" | "allShards">,
-): Pick<Frame, "counters" | "doomedWrites" | "pendingLosses" | "stranded" | "verdicts" | "cuts"> &
+  before: Pick<RunState, "runId" | "extent" | "allShards">,
+): Pick<Frame, "counters" | "doomedWrites" | "pendingLosses" | "stranded" | "verdicts" | "disconnectedLinks"> &
   Pick<RunState, "allShards"> {
-  const { counters, virtualNow, travelled } = frame;
+  const { counters, virtualNow, extent } = frame;
   const sum = (select: (counters: Counters) => number) =>
     sharded.shards.reduce((total, shard) => total + select(shard.counters), 0);
   // After rewinding, a frame lacks later history, so keep what is already known.
-  const isSame = before.runId === frame.runId && before.travelled.branch === travelled.branch;
-  const previous = isSame && virtualNow < travelled.end ? before.allShards : undefined;
-  const leaders = sharded.shards.map(({ leaderships, copies }, shard) =>
+  const isSame = before.runId === frame.runId && before.extent.branch === extent.branch;
+  const previous = isSame && virtualNow < extent.end ? before.allShards : undefined;
+  const leaders = sharded.shards.map(({ leaderships, replicas }, shard) =>
     leaderships.map((span) => {
-      const { replicaId: copy, from } = span;
-      const rebuild = sharded.rebuilt.find((event) => event.shard === shard && event.lost === copy);
-      const machine = copies[slotOf(copy)]?.machine ?? rebuild?.from ?? copy;
-      return { ...span, machine: machineAt(sharded.arrived, { shard, copy }, from, machine) };
+      const { replicaId: replica, from } = span;
+      const rebuild = sharded.rebuilt.find((event) => event.shard === shard && event.lostReplica === replica);
+      const machine = replicas[slotOf(replica)]?.machine ?? rebuild?.from ?? replica;
+      return { ...span, machine: machineAt(sharded.completedMoves, { shard, replica }, from, machine) };
     }),
   );
   const strandedCount = sharded.shards.reduce((total, shard) => total + (shard.stranded?.count ?? 0), 0);
@@ -59,9 +59,9 @@ export function aggregateShards(
     pendingLosses: sharded.shards.reduce((total, { pendingLosses }) => total + pendingLosses, 0),
     stranded: strandedCount === 0 ? undefined : { count: strandedCount, holders: [] },
     verdicts: sharded.verdicts,
-    cuts: sharded.cuts,
+    disconnectedLinks: sharded.disconnectedLinks,
     allShards: {
-      worst: findWorstShards(sharded),
+      worstShards: findWorstShards(sharded),
       ...(previous ?? { leaders, marks: marksOf(sharded) }),
     },
   };
@@ -74,8 +74,8 @@ export function aggregateShards(
 function findWorstShards({ shards }: ShardedClusterFrame): readonly string[] {
   const namesWhere = (isBad: (shard: ShardedClusterFrame["shards"][number]) => boolean) =>
     shards.flatMap((shard, index) => (isBad(shard) ? [shardName(index)] : []));
-  const violating = namesWhere((shard) => shard.broken.some(({ brokenPromise }) => brokenPromise));
+  const violating = namesWhere((shard) => shard.violatedVerdicts.some(({ brokenPromise }) => brokenPromise));
   if (violating.length > 0) return violating;
   const lossy = namesWhere((shard) => shard.counters.acknowledgedWritesLost + shard.doomedWrites > 0);
-  return lossy.length > 0 ? lossy : namesWhere((shard) => shard.broken.length > 0);
+  return lossy.length > 0 ? lossy : namesWhere((shard) => shard.violatedVerdicts.length > 0);
 }

@@ -8,9 +8,9 @@ import type {
 } from "../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
 import {
-  type SupposedChange,
-  supposeController,
-  supposeMetadata,
+  type HypotheticalChange,
+  predictController,
+  predictMetadata,
 } from "../../../model/protocol/controller/controllerPrediction.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import type { MachineId } from "../../../model/protocol/shards/shards.ts";
@@ -32,14 +32,16 @@ export interface ControllerSummary {
 export function summarizeController({
   shards,
   machines,
-  cuts,
-}: Pick<ShardedClusterFrame, "shards" | "machines" | "cuts">): ControllerSummary | undefined {
+  disconnectedLinks,
+}: Pick<ShardedClusterFrame, "shards" | "machines" | "disconnectedLinks">): ControllerSummary | undefined {
   const first = shards[0]?.controller;
   if (first === undefined) return undefined;
   const condition = conditionOf(first);
   const ids = machines.map(({ id }) => id);
-  const disconnected = ids.filter((id) => !isConnected(cuts, id, CONTROLLER));
-  const down = shards.flatMap(({ controller, copies }) => controller?.down.map((id) => copies[slotOf(id)]?.machine));
+  const disconnected = ids.filter((id) => !isConnected(disconnectedLinks, id, CONTROLLER));
+  const down = shards.flatMap(({ controller, replicas }) =>
+    controller?.down.map((id) => replicas[slotOf(id)]?.machine),
+  );
   const isolation = disconnected.length === ids.length ? "isolated" : undefined;
   return {
     status: first.status,
@@ -53,12 +55,12 @@ export function summarizeController({
 /** The cluster with its controller or metadata as it would be after `change`. The replicas stay as they are. */
 export function supposeShardedController<Shards extends Pick<ShardedClusterFrame, "shards">>(
   sharded: Shards,
-  change: SupposedChange,
+  change: HypotheticalChange,
 ): Shards {
   const shards = sharded.shards.map((shard) => {
-    const machines = shard.copies.map(({ machine }) => machine);
-    if (shard.metadata) return { ...shard, metadata: supposeMetadata(shard.metadata, machines, change) };
-    return shard.controller ? { ...shard, controller: supposeController(shard.controller, machines, change) } : shard;
+    const machines = shard.replicas.map(({ machine }) => machine);
+    if (shard.metadata) return { ...shard, metadata: predictMetadata(shard.metadata, machines, change) };
+    return shard.controller ? { ...shard, controller: predictController(shard.controller, machines, change) } : shard;
   });
   return { ...sharded, shards };
 }
@@ -71,9 +73,9 @@ export interface ShardCountdown extends Countdown {
 /** The countdowns of all shards, soonest first. */
 export function listShardCountdowns({ shards }: ShardedClusterFrame): readonly ShardCountdown[] {
   return shards
-    .flatMap(({ controller, copies }, shard) =>
+    .flatMap(({ controller, replicas }, shard) =>
       (controller?.countdowns ?? []).flatMap((countdown) => {
-        const machine = copies[slotOf(countdown.replicaId)]?.machine;
+        const machine = replicas[slotOf(countdown.replicaId)]?.machine;
         return machine === undefined ? [] : [{ ...countdown, shard, machine }];
       }),
     )

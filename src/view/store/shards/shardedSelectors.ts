@@ -19,18 +19,18 @@ export type MachineSummary = ShardedClusterFrame["machines"][number] & {
   /** The indexes of the shards that have a replica on this machine. */
   readonly shards: readonly number[];
   /** Numbers of the shards whose leader is on this machine. */
-  readonly leads: readonly number[];
+  readonly ledShards: readonly number[];
 };
 
 /** Lists the machines with the shards that each one hosts and leads. */
 export function summarizeMachines({ machines, shards }: ShardedClusterFrame): readonly MachineSummary[] {
   return machines.map((machine) => {
-    const hosted = shards.flatMap(({ copies, leader }, shard) => {
-      const slot = copies.findIndex((copy) => copy.machine === machine.id);
+    const hosted = shards.flatMap(({ replicas, leader }, shard) => {
+      const slot = replicas.findIndex((copy) => copy.machine === machine.id);
       return slot < 0 ? [] : [{ shard, isLeader: leader !== undefined && slotOf(leader) === slot }];
     });
-    const leads = hosted.filter(({ isLeader }) => isLeader).map(({ shard }) => shard);
-    return { ...machine, shards: hosted.map(({ shard }) => shard), leads };
+    const ledShards = hosted.filter(({ isLeader }) => isLeader).map(({ shard }) => shard);
+    return { ...machine, shards: hosted.map(({ shard }) => shard), ledShards };
   });
 }
 
@@ -49,21 +49,22 @@ export function getRunningMachinesInZone(sharded: ShardedClusterFrame, zone: str
 export function pickMachineToKill({ sharded, lanes }: Pick<RunState, "sharded" | "lanes">): MachineId | undefined {
   if (sharded === undefined) return undefined;
   const running = summarizeMachines(sharded).filter(({ isUp, shards }) => isUp && shards.length > 0);
-  const maxLeads = Math.max(0, ...running.map(({ leads }) => leads.length));
-  if (maxLeads > 0) return running.find(({ leads }) => leads.length === maxLeads)?.id;
+  const maxLeads = Math.max(0, ...running.map(({ ledShards }) => ledShards.length));
+  if (maxLeads > 0) return running.find(({ ledShards }) => ledShards.length === maxLeads)?.id;
   const writer = lanes.writes.at(-1)?.writer;
-  const last = writer === undefined ? undefined : sharded.shards[sharded.shown]?.copies[slotOf(writer)]?.machine;
+  const last =
+    writer === undefined ? undefined : sharded.shards[sharded.selectedShard]?.replicas[slotOf(writer)]?.machine;
   return (running.find(({ id }) => id === last) ?? running[0])?.id;
 }
 
 /** The term of a shard's leader; undefined while the shard has no leader. */
-export function getShardTerm({ copies, leader }: ShardFrame): number | undefined {
-  return leader === undefined ? undefined : copies[slotOf(leader)]?.status.currentTerm;
+export function getShardTerm({ replicas, leader }: ShardFrame): number | undefined {
+  return leader === undefined ? undefined : replicas[slotOf(leader)]?.status.currentTerm;
 }
 
 /** A sharded frame has less detail per replica, so fields such as lag are filled with zero. */
 export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number): readonly ReplicaSummary[] {
-  const copies = shards[shard]?.copies ?? [];
+  const copies = shards[shard]?.replicas ?? [];
   return copies.map(
     ({ alive, status, membership }, slot): ReplicaSummary => ({
       replicaId: replicaId(slot + 1),
@@ -77,31 +78,31 @@ export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number)
       lagEntries: 0,
       queueDepth: 0,
       doomedCount: 0,
-      keeps: [],
+      hints: [],
       inboxDepth: status.inboxDepth,
       vectorCount: status.vectorCount,
       conditions: status.conditions,
-      quarantined: status.quarantined,
+      isQuarantined: status.isQuarantined,
       handsOverTo: status.handsOverTo,
       takeover: status.takeover,
       ...(status.indexRebuild && { indexRebuild: status.indexRebuild }),
       lacksFollowers: status.lacksFollowers,
-      disk: { lies: false, damaged: false },
+      disk: { isLying: false, isDamaged: false },
     }),
   );
 }
 
 /** Translates blocked links between machines into blocked links between one shard's replicas and other addresses. */
 export function getShardBlockedLinks(
-  { shards, cuts }: ShardedClusterFrame,
+  { shards, disconnectedLinks }: ShardedClusterFrame,
   shard: number,
 ): readonly DisconnectedLink[] {
-  const copies = shards[shard]?.copies ?? [];
+  const copies = shards[shard]?.replicas ?? [];
   const copyOn = (member: Address): Address | undefined => {
     const slot = copies.findIndex(({ machine }) => machine === member);
     return !isReplica(member) ? member : slot < 0 ? undefined : replicaId(slot + 1);
   };
-  return cuts.flatMap((link) => {
+  return disconnectedLinks.flatMap((link) => {
     const [from, to] = [copyOn(link.from), copyOn(link.to)];
     return from === undefined || to === undefined ? [] : [{ from, to }];
   });
@@ -113,17 +114,18 @@ export function getShardBlockedLinks(
  */
 export function findPartitionSides({
   machines,
-  cuts,
-}: Pick<ShardedClusterFrame, "machines" | "cuts">): readonly (readonly MachineId[])[] {
+  disconnectedLinks,
+}: Pick<ShardedClusterFrame, "machines" | "disconnectedLinks">): readonly (readonly MachineId[])[] {
   const sides: MachineId[][] = [];
   for (const { id } of machines) {
-    const reachable = sides.filter((side) => side.some((replica) => isConnected(cuts, id, replica)));
+    const reachable = sides.filter((side) => side.some((replica) => isConnected(disconnectedLinks, id, replica)));
     for (const side of reachable) sides.splice(sides.indexOf(side), 1);
     sides.push([...reachable.flat(), id]);
   }
-  const rank = (side: readonly MachineId[]): number => Number(side.some((id) => isConnected(cuts, id, CONTROLLER)));
+  const rank = (side: readonly MachineId[]): number =>
+    Number(side.some((id) => isConnected(disconnectedLinks, id, CONTROLLER)));
   const countLostClients = ([first]: readonly MachineId[]): number =>
-    cuts.filter(({ from, to }) => isClient(from) && to === first).length;
+    disconnectedLinks.filter(({ from, to }) => isClient(from) && to === first).length;
   return sides
     .map((side) => side.sort((a, b) => a - b))
     .sort(

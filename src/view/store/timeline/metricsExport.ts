@@ -6,7 +6,7 @@ import type { RunState } from "../runState.ts";
 
 type ExportedFacts = Pick<
   RunState,
-  "lanes" | "counters" | "requests" | "doomedWrites" | "customers" | "replicas" | "virtualNow"
+  "lanes" | "counters" | "requests" | "doomedWrites" | "searchQuality" | "replicas" | "virtualNow"
 > &
   Partial<Pick<RunState, "config" | "sharded">>;
 
@@ -67,7 +67,7 @@ function series(facts: ExportedFacts, intervals: readonly IntervalStats[]): read
       name: "kept_writes",
       kind: "gauge",
       help: "Hints that other replicas are holding for this replica.",
-      values: perReplica(lanes.samples.map(({ at, kept }) => ({ at, values: kept ?? [] }))),
+      values: perReplica(lanes.samples.map(({ at, hintCounts }) => ({ at, values: hintCounts ?? [] }))),
     },
     {
       name: "search_recall_at_k",
@@ -106,7 +106,7 @@ function single(at: Micros, kind: Metric["kind"], name: string, help: string, va
 }
 
 function totals(facts: ExportedFacts): readonly Metric[] {
-  const { counters, requests, doomedWrites, customers, replicas, virtualNow, config } = facts;
+  const { counters, requests, doomedWrites, searchQuality, replicas, virtualNow, config } = facts;
   if (counters === undefined || requests === undefined) return [];
   const total = (name: string, help: string, value: number) => single(virtualNow, "counter", name, help, value);
   const stale = "Reads and searches that missed an earlier acknowledged write.";
@@ -124,7 +124,7 @@ function totals(facts: ExportedFacts): readonly Metric[] {
       "Acknowledged writes that are lost or missing from the leader.",
       counters.acknowledgedWritesLost + doomedWrites,
     ),
-    ...(customers === undefined ? [] : [total("stale_reads_total", stale, customers.stale)]),
+    ...(searchQuality === undefined ? [] : [total("stale_reads_total", stale, searchQuality.stale)]),
     total("reads_served_total", "Reads answered.", requests.reads.succeeded),
     total("searches_empty_total", "Searches that found nothing or got no answer.", counters.searchesEmpty),
     total("messages_dropped_total", "Messages that did not arrive.", counters.messagesDropped),
@@ -136,9 +136,11 @@ function collectShardMetrics({ sharded, virtualNow }: ExportedFacts): readonly M
   if (sharded === undefined) return [];
   const snapshot = (name: string, kind: Metric["kind"], help: string, { length }: readonly unknown[]) =>
     single(virtualNow, kind, name, help, length);
-  const strengths = sharded.shards.map(({ strength }) => strength);
-  const short = strengths.filter(({ together, voters }) => together < voters);
-  const stopped = strengths.filter(({ together, needed, isBlocked }) => together < needed || isBlocked);
+  const strengths = sharded.shards.map(({ quorumHealth }) => quorumHealth);
+  const short = strengths.filter(({ connectedVoters, voters }) => connectedVoters < voters);
+  const stopped = strengths.filter(
+    ({ connectedVoters, requiredVoters, isBlocked }) => connectedVoters < requiredVoters || isBlocked,
+  );
   return [
     snapshot("shards_underreplicated", "gauge", "Shards with a replica that is down, paused or isolated.", short),
     snapshot("shards_unavailable", "gauge", "Shards with too few connected replicas to accept writes.", stopped),

@@ -20,7 +20,7 @@ function relabel(state: RunState): RelabelledMarks | undefined {
   // Doomed writes have no marker yet, and earlier markers belong to earlier losses.
   const count = classifyLosses(state).pending - state.doomedWrites;
   if (count <= 0) return undefined;
-  const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.travelled.fact);
+  const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.extent.lastSequence);
   const events = past.slice(-count).map(({ event }) => event);
   if (events.length === 0) return undefined;
   const cached = relabelCache.get(marks);

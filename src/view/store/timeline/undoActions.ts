@@ -18,7 +18,7 @@ import type { SavedRun, ViolationView } from "./undoState.ts";
 
 /** Clears a notice that offers undo or redo, because it refers to the previous step. */
 function takeUndoStep({ notice }: PageState, change: StateChange): StateChange {
-  return { ...change, notice: notice?.offers === "undo" || notice?.offers === "redo" ? undefined : notice };
+  return { ...change, notice: notice?.action === "undo" || notice?.action === "redo" ? undefined : notice };
 }
 
 /** The run behind the open run from the drill's table. It may itself be a scenario or a lesson. */

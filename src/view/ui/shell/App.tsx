@@ -57,25 +57,25 @@ const ComputingNote = lazyComponent("The progress note", () => import("../teachi
   isQuiet: true,
 });
 const Dialogs = lazyComponent<{ readonly onClose: () => void }>("This dialog", () => import("./dialogs/Dialogs.tsx"), {
-  closes: ({ onClose }) => onClose,
+  getCloser: ({ onClose }) => onClose,
 });
 const CommandPalette = lazyComponent("The command palette", () => import("./palette/CommandPalette.tsx"), {
-  closes: ({ onClose }) => onClose,
+  getCloser: ({ onClose }) => onClose,
 });
 
 // The search panel and the shard grid report load failures, so the components that accompany them can stay quiet.
 const SearchText = lazyComponent(
   "The search’s story",
   () => import("../views/cluster/storyPanel/SearchNarration.tsx"),
-  { isQuiet: true, waiting: <StoryPanel /> },
+  { isQuiet: true, fallback: <StoryPanel /> },
 );
 const StepText = lazyComponent<{ readonly children: ReactNode }>(
   "The step’s story",
   () => import("../views/cluster/storyPanel/StepNarration.tsx"),
-  { isQuiet: true, waiting: <StoryPanel /> },
+  { isQuiet: true, fallback: <StoryPanel /> },
 );
 const ShardGrid = lazyComponent("The shard overview", () => import("../views/cluster/shards/ShardGrid.tsx"), {
-  waiting: <p className="start rows gap-3">Loading the shards…</p>,
+  fallback: <p className="start rows gap-3">Loading the shards…</p>,
 });
 const ShardText = lazyComponent(
   "The story",
@@ -122,7 +122,7 @@ function MainView() {
   const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
   const isOfShards = useView(isShardOverview);
   // The selections already belong to the new shard, so its view waits for its first frame.
-  const awaitsShard = useView(({ sharded, shard }) => sharded !== undefined && sharded.shown !== shard);
+  const awaitsShard = useView(({ sharded, shard }) => sharded !== undefined && sharded.selectedShard !== shard);
   const isOfMessages = useView((state) => selectMessageDiagramSpan(state) !== undefined);
   if (awaitsShard && isShardView(view)) return null;
   if (view === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
@@ -148,8 +148,8 @@ function StageNarration() {
   );
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
-  const followsItem = useView(({ followed }) => followed !== undefined);
-  const hasStepped = useView(({ stepped }) => stepped !== undefined);
+  const followsItem = useView(({ followedItem }) => followedItem !== undefined);
+  const hasStepped = useView(({ stepOutcome }) => stepOutcome !== undefined);
   if (isTaught) return null;
   if (isOfSearch && !hasStepped && !isSharded && !followsDrill) return <SearchText />;
   const usual = followsDrill ? <DrillText /> : isSharded ? <ShardText /> : <StoryPanel />;

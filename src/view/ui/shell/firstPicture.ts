@@ -23,7 +23,7 @@ import "./firstPicture.css";
 
 interface StartupScreen {
   /** Shows a message that the rest of the page could not be loaded. */
-  readonly sayMissing: () => void;
+  readonly showLoadFailure: () => void;
   /** Stops drawing. The caller then replaces the elements. */
   readonly end: () => void;
 }
@@ -82,19 +82,19 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   // On a phone, `decideLayout` will give the room to the side panel.
   const isTimelineExpanded = foot && !(panel && matchMedia(NARROW_VIEWPORT).matches);
   const scope = all ? "all" : "plain";
-  const plane = createElement("div", "stage-plane");
+  const container = createElement("div", "stage-plane");
   const surface = createElement("div", "stage-figure");
   const canvas = createElement("canvas", "stage-flights");
-  plane.append(surface, canvas);
-  const field = createElement("div", "stage", createElement("div", "stage-window", plane));
-  field.inert = true;
+  container.append(surface, canvas);
+  const viewport = createElement("div", "stage", createElement("div", "stage-window", container));
+  viewport.inert = true;
   const openingText = createOpeningText();
   // The legend is empty, but reserves its row.
   const cells = createElement(
     "div",
     "app-stage",
     openingText,
-    field,
+    viewport,
     ...(all ? [createElement("div", "stage-legend")] : []),
   );
   cells.dataset.picture = "stage";
@@ -113,20 +113,20 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   }
   const stopFitting = keepTextFitted(openingText);
   const painter = new StagePainter({
-    elements: { field, plane, surface, canvas },
+    elements: { viewport, container, surface, canvas },
     frames,
-    interestIn: (frame) => ({
+    getUiState: (frame) => ({
       selection: undefined,
       hovered: undefined,
       message: undefined,
       focusStops: resolveTabStops(frame),
-      threatened: new Set(),
+      linksToSever: new Set(),
       readsLogs: false,
       scope,
     }),
   });
   return {
-    sayMissing: () => {
+    showLoadFailure: () => {
       note.dataset.missing = "";
       note.textContent = "The controls could not be loaded. Wait while the page retries, or reload it.";
     },

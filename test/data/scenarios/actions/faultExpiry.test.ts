@@ -32,7 +32,7 @@ function play({ run, commands }: ReturnType<typeof runOf>, look: (now: number) =
   for (let now = 0.5; now < END + 2_300; now += 50) {
     for (let timed = commands[next]; timed !== undefined && timed.at < millis(now); timed = commands[next]) {
       run.runUntil(timed.at);
-      run.take(timed);
+      run.applyCommand(timed);
       next += 1;
     }
     run.runUntil(millis(now));
@@ -94,8 +94,8 @@ describe("faults that end by themselves", () => {
           const { state } = play(runOf(actions));
           expect(state.members.map(({ alive }) => alive)).toEqual([true, true, true, true, true]);
           expect(state.members.map(({ conditions }) => conditions)).toEqual(state.members.map(() => HEALTHY));
-          expect([...state.network.links.values()].filter(({ cut }) => cut)).toEqual([]);
-          expect([state.lasting, state.network.divisions, state.network.linkCuts]).toEqual([[], [], []]);
+          expect([...state.network.links.values()].filter(({ isDisconnected }) => isDisconnected)).toEqual([]);
+          expect([state.activeFaults, state.network.partitions, state.network.linkFaults]).toEqual([[], [], []]);
         },
       ),
       { numRuns: caseCount(100, 10) },
@@ -110,16 +110,16 @@ describe("faults that end by themselves", () => {
       fc.property(fc.array(ofMachines, { minLength: 2, maxLength: 6 }), (actions) => {
         const run = play(runOf(actions, { shards: { count: 3, machines: 5 }, cluster: { replicas: 3 } }));
         if (!(run instanceof ShardedRun)) throw new Error("This run has no shards.");
-        const { machines, network, lasting } = run.sharded.state;
+        const { machines, network, activeFaults } = run.sharded.state;
         expect(machines.map(({ isUp, conditions }) => ({ isUp, conditions }))).toEqual(
           machines.map(() => ({ isUp: true, conditions: HEALTHY })),
         );
-        expect([lasting, network.divisions]).toEqual([[], []]);
+        expect([activeFaults, network.partitions]).toEqual([[], []]);
         for (const { state } of run.shards) {
           expect(state.members.map(({ alive, conditions }) => ({ alive, conditions }))).toEqual(
             state.members.map(() => ({ alive: true, conditions: HEALTHY })),
           );
-          expect([...state.network.links.values()].filter(({ cut }) => cut)).toEqual([]);
+          expect([...state.network.links.values()].filter(({ isDisconnected }) => isDisconnected)).toEqual([]);
         }
       }),
       { numRuns: caseCount(100, 10) },
@@ -162,7 +162,7 @@ describe("faults that end by themselves", () => {
               if (from.startsWith("c") || to.startsWith("c")) continue;
               const isCut =
                 one?.[1](from, to) === true || all.some(([[, cuts], when]) => lasts(now)(when) && cuts(from, to));
-              expect(link.cut, `${from} to ${to} at ${now} ms`).toBe(isCut);
+              expect(link.isDisconnected, `${from} to ${to} at ${now} ms`).toBe(isCut);
             }
           });
         },

@@ -1,7 +1,7 @@
 // Checks every statement of the reference's section on what `for` restores, by running the actions.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
 import { readRepositoryFile } from "../../../docs/markdown.ts";
@@ -14,7 +14,7 @@ const R2 = { replica: "r2" };
 /** Everything that an action with `for` can change, at 9 s or at the given second. */
 async function observe(actions: readonly object[], second = 9) {
   const session = await openPausedSession(compileInputs({ cluster: CLUSTER, workload: {}, actions }), seconds(second));
-  const { replicas, cuts, controller, config } = await session.pull();
+  const { replicas, disconnectedLinks, controller, config } = await session.pull();
   session.close();
   return {
     replicas: replicas.map(
@@ -26,7 +26,7 @@ async function observe(actions: readonly object[], second = 9) {
         },
       }) => ({ alive, disk, faults }),
     ),
-    cuts: cuts.map(({ from, to }) => `${from}-${to}`).sort(),
+    cuts: disconnectedLinks.map(({ from, to }) => `${from}-${to}`).sort(),
     controller: controller?.status,
     rules: config.cluster.rules,
     index: config.cluster.searchIndex,
@@ -108,7 +108,7 @@ it("does not bring back a pause that a crash ended", async () => {
 it("covers every action that the reference says can be undone", () => {
   const page = readRepositoryFile("docs/reference/scenario.md");
   const namesIn = (text: string) => [...text.matchAll(/`(\w+)`/g)].map(([, name]) => name);
-  const section = present(/^### What `for` restores$(.*?)^### /ms.exec(page)?.[1], "the section");
+  const section = assertDefined(/^### What `for` restores$(.*?)^### /ms.exec(page)?.[1], "the section");
   const explained = section.match(/^\| `.*?\|/gm)?.flatMap(namesIn);
   const marked = [...page.matchAll(/^\| `(\w+)` \|.*\| yes \|$/gm)].map(([, name]) => name);
   const verbs = ACTIONS.map(([verb]) => verb).sort();

@@ -51,12 +51,12 @@ function contentOf(modelVersion: number, workload: Partial<WorkloadConfig> = {})
   };
   return {
     inputs,
-    place: { at: seconds(5), events: undefined, hash: undefined },
+    moment: { at: seconds(5), events: undefined, hash: undefined },
     speed: 1,
-    playing: false,
+    isPlaying: false,
     lesson: undefined,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [{ name: "Other", inputs, at: seconds(5) }],
   };

@@ -45,7 +45,7 @@ describe("a declared option", () => {
   });
 
   it("needs a type for the reference if its validator does not tell one", () => {
-    const flags = option(listSchema(flag), { ifOmitted: "none", about: "Flags." });
+    const flags = option(listSchema(flag), { ifOmitted: "none", description: "Flags." });
     expect(() => renderOptionTable({ flags })).toThrow('Give the option a "type"');
   });
 });

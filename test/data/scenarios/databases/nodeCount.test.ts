@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { PRESETS, type PresetName } from "../../../../src/data/databases/presets.ts";
 import { applySettings } from "../../../../src/data/scenarios/config/applySettings.ts";
 import { configOfSetup, scenarioOfSetup } from "../../../../src/drill/clusterSetup.ts";
@@ -60,11 +60,11 @@ describe("nodes", () => {
     ["patroni", { nodes: 2 }, "Add a replica", "3 nodes, 3 copies of the data"],
   ] as const)("lets %s with %j take the suggestion %s", (preset, flags, title, size) => {
     const setup = create(preset, flags);
-    const change = present(
+    const change = assertDefined(
       listLayoutChanges(setup, configOfSetup(setup), undefined).find((one) => one.title === title),
       title,
     );
-    const changed = present(applyChange(setup, change), "a valid cluster");
+    const changed = assertDefined(applyChange(setup, change), "a valid cluster");
     expect(describeSetupSize(changed)).toBe(size);
     const typed = create(preset, {
       ...flags,

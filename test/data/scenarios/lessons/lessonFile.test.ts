@@ -133,7 +133,7 @@ const scene: fc.Arbitrary<Scene> = fc.record({
 const lecture = fc.tuple(fc.integer({ min: 0, max: 599 }), fc.integer({ min: 1, max: 600 }));
 const anyLesson: fc.Arbitrary<LessonDefinition> = fc.record({
   title: text,
-  facts: fc.record({
+  metadata: fc.record({
     chapter: maybe(fc.integer({ min: 1, max: 99 })),
     question: text,
     minutes: fc.integer({ min: 1, max: 600 }),
@@ -166,13 +166,13 @@ it("round-trips any lesson and its run through a file", () => {
 
 it("round-trips any lesson and its run through a link", () => {
   fc.assert(
-    fc.property(anyInputs, anyLesson, instant, (inputs, chapter, at) => {
-      const place = { at, events: undefined, hash: undefined };
-      const view = { lesson: undefined, panel: undefined, picture: undefined, branch: undefined, branches: [] };
-      const read = readLink(linkFragment({ inputs, place, speed: 1, playing: false, ...view, chapter }));
+    fc.property(anyInputs, anyLesson, instant, (inputs, lessonDefinition, at) => {
+      const moment = { at, events: undefined, hash: undefined };
+      const view = { lesson: undefined, panel: undefined, view: undefined, branch: undefined, branches: [] };
+      const read = readLink(linkFragment({ inputs, moment, speed: 1, isPlaying: false, ...view, lessonDefinition }));
       if (!read.ok) throw new Error(read.problem);
-      expect(read.content.chapter).toEqual(chapter);
-      expect(read.content.place.at).toBe(at);
+      expect(read.content.lessonDefinition).toEqual(lessonDefinition);
+      expect(read.content.moment.at).toBe(at);
       expect(inputsDigest(read.content.inputs)).toBe(inputsDigest(inputs));
     }),
     { numRuns: caseCount(100, 15) },
@@ -190,7 +190,7 @@ it.each(lessonNames)("round-trips the built-in lesson %s", (name) => {
 it("reads a text that is still to be written as an empty one", () => {
   const file = JSON.stringify(findLessonFile("who-leads")).replace(/"takeHome":"[^"]*"/, '"takeHome":" "');
   const read = parseScenarioText(file);
-  expect(read.ok && decodeLesson(read.value)?.facts.takeHome).toBe("");
+  expect(read.ok && decodeLesson(read.value)?.metadata.takeHome).toBe("");
 });
 
 it.each([

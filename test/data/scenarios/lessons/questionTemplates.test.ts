@@ -1,6 +1,6 @@
 // The editor offers only questions that suit the run, each with one right choice and a wrong tempting answer.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -60,7 +60,7 @@ describe("the questions that are offered", () => {
     });
     const scenes = proposed.map((ask) => ({ ...measuringScene(seconds(5), seconds(9), ask.measure), ask }));
     for (const [at, { answer }] of planned([crash], scenes).entries()) {
-      const ask = present(proposed[at], "the question");
+      const ask = assertDefined(proposed[at], "the question");
       expect(findQuestionProblems(ask, answer), `${ask.words}, ${ask.kind}`).toEqual([]);
     }
   });
@@ -91,7 +91,7 @@ it("has exactly one true choice for every number, at the edges too", () => {
 describe("in a leaderless cluster", () => {
   it("no question speaks of a leader", () => {
     const leaderless = listQuestionTemplates({ ...config, cluster: { ...config.cluster, mode: "leaderless" } });
-    expect(leaderless.filter(({ name, words }) => /lead/i.test(name + words))).toEqual([]);
+    expect(leaderless.filter(({ name, text }) => /lead/i.test(name + text))).toEqual([]);
     expect(leaderless).toHaveLength(askables.length - 1);
   });
 });

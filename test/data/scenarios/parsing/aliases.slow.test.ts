@@ -1,6 +1,6 @@
 // Both spellings of a name give the same run, in every place where a user can type the name.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { applySweptSettings, expandCombinations } from "../../../../src/cli/experiments/parameterSweep.ts";
 import { runScenario } from "../../../../src/cli/headless.ts";
@@ -27,10 +27,10 @@ function unwrap<Value>(result: ScenarioResult<Value>): Value {
 
 const parse = (options: object): ScenarioFile => parseScenario(JSON.stringify({ ...HEAD, ...options }));
 const compile = (options: object): Scenario => unwrap(compileScenario(parse(options)));
-const spellingsOf = (name: AliasedName): readonly [string, string] => [name, ALIASES[name].old];
+const spellingsOf = (name: AliasedName): readonly [string, string] => [name, ALIASES[name].oldName];
 
 function applyFlags(options: object, ...flags: readonly string[]): ScenarioFile {
-  return unwrap(applySweptSettings(parse(options), present(expandCombinations(flags, 1)[0], "a combination")));
+  return unwrap(applySweptSettings(parse(options), assertDefined(expandCombinations(flags, 1)[0], "a combination")));
 }
 
 function buildLesson(scene: object, lesson: object = {}): object {
@@ -251,10 +251,12 @@ it("exports the old spellings", () => {
   const text = JSON.stringify([
     exported({ workload: { maxInFlight: 3 }, actions: [{ at: "0s", do: "randomFaults", ...FAULTS }] }),
     exported({ shards: { maxReplicasPerMachine: 4 }, actions: [{ at: "0s", do: "setHedgeAfter", hedgeAfter: "1s" }] }),
-    puzzleToFile(present(compile({ ...PUZZLE, goal: [{ leaderChanges: { min: 1, max: 2 } }] }).puzzle, "a puzzle")),
+    puzzleToFile(
+      assertDefined(compile({ ...PUZZLE, goal: [{ leaderChanges: { min: 1, max: 2 } }] }).puzzle, "a puzzle"),
+    ),
   ]);
-  for (const [name, { old }] of Object.entries(ALIASES)) {
-    expect(text).toContain(`"${old}"`);
+  for (const [name, { oldName }] of Object.entries(ALIASES)) {
+    expect(text).toContain(`"${oldName}"`);
     expect(text).not.toContain(`"${name}"`);
   }
 });
@@ -269,7 +271,7 @@ it.each([6, 7, MODEL_VERSION])("reads either spelling in a link of model %i", (m
 
 it("marks only the old options as deprecated in the schema and the type", () => {
   const marked = schemaToType(buildJsonSchema("inline")).match(/(?<=@deprecated .* readonly )\w+/g);
-  expect(new Set(marked)).toEqual(new Set(OPTION_PLACES.map(({ name }) => ALIASES[name].old)));
+  expect(new Set(marked)).toEqual(new Set(OPTION_PLACES.map(({ name }) => ALIASES[name].oldName)));
 });
 
 describe("setHedgeAfter", () => {

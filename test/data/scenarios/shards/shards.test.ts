@@ -38,9 +38,9 @@ describe("a sharded cluster", () => {
     const file = runToScenario(inputs, { at: seconds(21), speed: 1 });
     const back = scenarioToInputs(JSON.parse(JSON.stringify(file)));
     expect(back.ok && inputsDigest(back.value)).toBe(inputsDigest(inputs));
-    const place = { at: seconds(21), events: undefined, hash: undefined };
-    const beside = { lesson: undefined, panel: undefined, picture: undefined, branch: undefined, branches: [] };
-    const read = readLink(linkFragment({ inputs, place, speed: 1, playing: false, ...beside }));
+    const moment = { at: seconds(21), events: undefined, hash: undefined };
+    const beside = { lesson: undefined, panel: undefined, view: undefined, branch: undefined, branches: [] };
+    const read = readLink(linkFragment({ inputs, moment, speed: 1, isPlaying: false, ...beside }));
     expect(read.ok && inputsDigest(read.content.inputs)).toBe(inputsDigest(inputs));
     expect(JSON.stringify(file.actions)).not.toMatch(/"replica":"r\d"(?!.*"shard")/);
   });
@@ -70,7 +70,7 @@ describe("a sharded cluster", () => {
     const command = read.ok ? read.value.commands[0]?.command : undefined;
     if (command?.kind !== "partition") throw new Error("There is no partition.");
     const isCut = (from: number, to: number) =>
-      isDisconnected({ groups: command.groups, linkCuts: [] }, replicaId(from), replicaId(to));
+      isDisconnected({ groups: command.groups, linkFaults: [] }, replicaId(from), replicaId(to));
     expect([isCut(1, 2), isCut(2, 6), isCut(2, 7), isCut(1, 7)]).toEqual([true, false, false, true]);
   });
 

@@ -26,7 +26,7 @@ function simulate(actions: readonly object[], options: object = {}) {
   run.sharded.onIgnored = (_, { message }) => ignored.push(message);
   for (const command of commands) {
     run.runUntil(command.at);
-    run.take(command);
+    run.applyCommand(command);
   }
   run.runUntil(until);
   const { machines, network } = run.sharded.state;

@@ -1,6 +1,6 @@
 // Installing a snapshot makes earlier reads dirty only if it discards the entries that they saw.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { logIndex, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { applyDiskChange } from "../../../../src/model/cluster/disk.ts";
@@ -19,13 +19,13 @@ function dirtyReadsAfterSnapshot(before: number): number | undefined {
   const run = withMonitor(new InlineRun(checkedRunConfig({ seed: 3, replicas: 3, cluster, workload }), tinyDataset));
   run.runUntil(seconds(2));
   const { state } = run;
-  const member = present(state.members[2], "r3");
+  const member = assertDefined(state.members[2], "r3");
   const { term, logIndex: last } = logEnd(member.disk);
   const end = { lastIncludedIndex: logIndex(last - before), lastIncludedTerm: term };
   const change: DiskChange = { kind: "snapshot", snapshot: { ...end, items: [], requests: [] }, keepTail: false };
   const monitor = monitorOf(state);
   monitor.diskChanged(member, state.now, change, applyDiskChange(member.disk, change), state);
-  return monitor.judged(state).find(({ name }) => name === "NoDirtyReads")?.count;
+  return monitor.listVerdicts(state).find(({ name }) => name === "NoDirtyReads")?.count;
 }
 
 describe("a replica that gets a whole snapshot", () => {

@@ -1,7 +1,7 @@
 // The outcome predicted for a conflict during a partition matches what replicas store and clients find after healing,
 // under every conflict rule.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -28,7 +28,7 @@ function placeOf({ id, version: { stamp } }: { readonly id: string; readonly ver
 /** All conflicts in `run`, with their details. */
 function allConflicts(run: InlineRun) {
   const { items } = conflictsIn(run.state);
-  return items.map(({ id }) => present(conflictsIn(run.state, id).shown, "a conflict that was named"));
+  return items.map(({ id }) => assertDefined(conflictsIn(run.state, id).selected, "a conflict that was named"));
 }
 
 describe("conflicts during a partition", () => {
@@ -46,12 +46,12 @@ describe("conflicts during a partition", () => {
     expect(found.length).toBeGreaterThan(2);
     healWithRule(run, rule);
     for (const { id, outcomes, texts } of found) {
-      const said = present(
+      const said = assertDefined(
         outcomes.find((outcome) => outcome.rule === rule),
         "what was said",
       );
       const shown = shownOf(
-        said.shown.map((item) => ({ ...item, id })),
+        said.visibleItems.map((item) => ({ ...item, id })),
         id,
       );
       for (const { store } of run.replicas.values()) expect(shownOf(store.items.values(), id), id).toEqual(shown);
@@ -61,23 +61,25 @@ describe("conflicts during a partition", () => {
     for (const { versions, texts, outcomes } of found.slice(0, 3)) {
       for (const [at, { version }] of texts.entries()) {
         const asked = versions.find(({ stored }) => stored.version === version)?.stored.item?.embedding;
-        const answer = searchAsClient(run, clientId(1 + (at % 3)), present(asked, "the vector of a text"));
+        const answer = searchAsClient(run, clientId(1 + (at % 3)), assertDefined(asked, "the vector of a text"));
         const said = outcomes.find((outcome) => outcome.rule === rule)?.answers[at];
         expect(answer.map(placeOf)).toEqual(said?.map(placeOf));
       }
     }
-    if (rule === "lastWrite") expect(conflictsIn(run.state)).toEqual({ items: [], shown: undefined });
+    if (rule === "lastWrite") expect(conflictsIn(run.state)).toEqual({ items: [], selected: undefined });
   });
 
   it("default to the item with the most distinct outcomes, preferring the suggested one on a tie", () => {
     const { state } = runPartitionedWorkload(1, "lastWrite");
-    const { items, shown } = conflictsIn(state);
-    const differences = items.map(({ id }) => countDifferentResults(id, conflictsIn(state, id).shown?.outcomes ?? []));
+    const { items, selected } = conflictsIn(state);
+    const differences = items.map(({ id }) =>
+      countDifferentResults(id, conflictsIn(state, id).selected?.outcomes ?? []),
+    );
     const most = Math.max(...differences);
     expect(Math.min(...differences)).toBeLessThan(most);
-    expect(shown?.id).toBe(items[differences.indexOf(most)]?.id);
+    expect(selected?.id).toBe(items[differences.indexOf(most)]?.id);
     for (const [at, { id }] of items.entries()) {
-      expect(conflictsIn(state, undefined, undefined, id).shown?.id === id).toBe(differences[at] === most);
+      expect(conflictsIn(state, undefined, undefined, id).selected?.id === id).toBe(differences[at] === most);
     }
   });
 
@@ -94,14 +96,14 @@ describe("conflicts during a partition", () => {
   it("rank each sibling first in a search for its own vector", () => {
     const run = runPartitionedWorkload(1, "lastWrite");
     const [first] = allConflicts(run);
-    const { id, versions, texts } = present(first, "a conflict");
+    const { id, versions, texts } = assertDefined(first, "a conflict");
     expect(texts).toHaveLength(2);
     for (const [at, { version }] of texts.entries()) {
       const asked = versions.find(({ stored }) => stored.version === version)?.stored.item?.embedding;
-      const { shown } = conflictsIn(run.state, id, asked);
-      const both = shown?.outcomes.find(({ rule }) => rule === "siblings");
+      const { selected } = conflictsIn(run.state, id, asked);
+      const both = selected?.outcomes.find(({ rule }) => rule === "siblings");
       expect(both?.answers[at]?.[0]).toMatchObject({ id, version });
-      expect(both?.own).toEqual(both?.answers[at]);
+      expect(both?.userResult).toEqual(both?.answers[at]);
     }
   });
 });

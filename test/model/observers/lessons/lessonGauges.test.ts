@@ -1,6 +1,6 @@
 // Checks each lesson metric on a run with constant latencies, where the expected value can be worked out by hand.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -51,23 +51,23 @@ function watched<Name extends string>(
   const wanted = Object.values<Measure>(measures).map((measure) => ({ measure, span: SPAN }));
   const made = startGauges(run.state, wanted);
   const gauges = new Map<string, Gauge | undefined>(Object.keys(measures).map((name, at) => [name, made[at]]));
-  const gauge = (name: Name) => present(gauges.get(name), "a gauge");
+  const gauge = (name: Name) => assertDefined(gauges.get(name), "a gauge");
   return { run, gauge, read: (name: Name) => gauge(name).read() };
 }
 
 /** At time `at`, `client` updates the data set's item at index `place`. */
 function write(run: InlineRun, at: Micros, client: typeof c1, place = 0): void {
   run.runUntil(at);
-  const { id, drafts } = present(tinyDataset.items[place], "an item");
-  const { embedding, payload } = present(drafts[1], "a second draft");
+  const { id, drafts } = assertDefined(tinyDataset.items[place], "an item");
+  const { embedding, payload } = assertDefined(drafts[1], "a second draft");
   run.command({ kind: "write", client, draft: { kind: "put", id, values: embedding, payload } });
 }
 
 /** `client` searches for what `write` has made of the first item. */
 function search(run: InlineRun, at: Micros, client: typeof c1): void {
   run.runUntil(at);
-  const { drafts } = present(tinyDataset.items[0], "an item");
-  run.command({ kind: "search", client, values: present(drafts[1], "a second draft").embedding, k: 5 });
+  const { drafts } = assertDefined(tinyDataset.items[0], "an item");
+  run.command({ kind: "search", client, values: assertDefined(drafts[1], "a second draft").embedding, k: 5 });
 }
 
 describe("a group", () => {
@@ -222,7 +222,7 @@ describe("a search", () => {
     empty: { of: "emptyAnswers", client: c3 },
     unanswered: { of: "unanswered", client: c3 },
     found: { of: "found", client: c3 },
-    place: { of: "place", client: c3, id: present(tinyDataset.items[0], "an item").id },
+    place: { of: "place", client: c3, id: assertDefined(tinyDataset.items[0], "an item").id },
   } as const;
 
   function numbers({ read }: { readonly read: (name: keyof typeof measures) => number | null }) {
@@ -258,13 +258,13 @@ describe("a search", () => {
 
 describe("the answers of two clients", () => {
   const measures = { differing: { of: "differingAnswers", clients: [c1, c3] } } as const;
-  const { id, drafts } = present(tinyDataset.items[0], "an item");
+  const { id, drafts } = assertDefined(tinyDataset.items[0], "an item");
 
   it("are not compared until both clients have an answer to the same query", () => {
     const { run, read } = watched(measures);
     search(run, seconds(1), c1);
     search(run, seconds(1), c2);
-    run.command({ kind: "search", client: c3, values: present(drafts[1], "a second draft").embedding, k: 4 });
+    run.command({ kind: "search", client: c3, values: assertDefined(drafts[1], "a second draft").embedding, k: 4 });
     run.runUntil(seconds(2));
     expect(read("differing")).toBeNull();
     search(run, seconds(2), c3);

@@ -1,6 +1,6 @@
 // The load diagram's capacity, compared with the rate of searches that a run really sustains.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { DiagramRecorder } from "../../../../src/model/history/diagramRecorder.ts";
@@ -18,7 +18,7 @@ function measure(cluster: object, writesPerSecond: number, searchesPerSecond: nu
   const replay = new Replay(inputs, datasetByName("colours"), seconds(16));
   const { load } = new DiagramRecorder(replay.run);
   replay.advance();
-  const samples = present(load, "the load").result().samples.slice(-8);
+  const samples = assertDefined(load, "the load").result().samples.slice(-8);
   const mean = (name: "capacity" | "answered") => samples.reduce((sum, one) => sum + (one[name] ?? 0), 0) / 8;
   return { capacity: mean("capacity"), answered: mean("answered") };
 }

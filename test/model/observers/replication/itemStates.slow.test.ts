@@ -1,7 +1,7 @@
 // Checks each item's reported state on each replica against the replicas' own stores, and that updates are incremental.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -39,11 +39,11 @@ class Reader {
   told = 0;
 
   take(holdings: Holdings): void {
-    const { positions, ids, embeddings, dimension } = holdings.news;
-    this.known = holdings.known;
+    const { positions, ids, embeddings, dimension } = holdings.updates;
+    this.known = holdings.cursor;
     this.told += ids.length;
     for (const [at, position] of positions.entries()) {
-      this.ids[position] = present(ids[at], "an id");
+      this.ids[position] = assertDefined(ids[at], "an id");
       this.embeddings[position] = embeddings.slice(at * dimension, (at + 1) * dimension);
     }
     expect(this.ids).toHaveLength(holdings.size);
@@ -56,7 +56,7 @@ function isNewer(a: Version | undefined, b: Version | undefined): boolean {
 
 /** Versions of `id` that are in flight to a replica, or logged there but not applied. */
 function referenceIncoming(run: InlineRun, slot: number, id: string): readonly Version[] {
-  const member = present(run.state.members[slot], "a member");
+  const member = assertDefined(run.state.members[slot], "a member");
   const messages = run.state.queue
     .unordered()
     .flatMap((queued) => (queued.to === member.id && queued.kind === "message" ? [queued.message] : []));
@@ -89,9 +89,9 @@ function awaitsRefresh(run: InlineRun, slot: number, id: string, { term, logInde
 }
 
 function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaItemState {
-  const member = present(run.state.members[slot], "a member");
+  const member = assertDefined(run.state.members[slot], "a member");
   if (!member.alive) return "absent";
-  const truth = monitorOf(run.state).truth.truth.get(id);
+  const truth = monitorOf(run.state).truth.latestById.get(id);
   if (truth !== undefined && awaitsRefresh(run, slot, id, truth.version)) return "unsearchable";
   const here = run.replicas.get(member.id)?.store.items.get(id)?.version;
   const onItsWay = referenceIncoming(run, slot, id).some(
@@ -106,8 +106,8 @@ function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaIt
   const mirror = mirrorOf(member);
   const { lastIncludedTerm, lastIncludedIndex } = member.disk.snapshot;
   const end = { term: lastIncludedTerm, logIndex: lastIncludedIndex };
-  const folded = (monitorOf(run.state).truth.logged.get(id) ?? []).filter(
-    (write) => write.deletes && !isNewer(write, end),
+  const folded = (monitorOf(run.state).truth.loggedWrites.get(id) ?? []).filter(
+    (write) => write.isDelete && !isNewer(write, end),
   );
   if ([mirror?.deletionOf(id), ...folded].some((deletion) => isNewer(deletion, truth?.version)))
     return truth?.item === undefined ? "absent" : "unconfirmedDelete";
@@ -118,26 +118,31 @@ function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaIt
 
 /** As the page's counters do: gone or doomed, and no longer only at risk. */
 function countsAsLost({ state }: InlineRun, id: string): boolean {
-  const write = monitorOf(state).truth.truth.get(id)?.write;
+  const write = monitorOf(state).truth.latestById.get(id)?.write;
   const { doomed, pending } = computeLosses(state, monitorOf(state));
-  return write !== undefined && (write.lost || doomed.has(write)) && !pending.includes(write);
+  return write !== undefined && (write.isLost || doomed.has(write)) && !pending.includes(write);
 }
 
-function countIn({ standings }: ReplicaHoldings, name: ReplicaItemState): number {
-  return standings.filter((byte) => REPLICA_ITEM_STATES[byte] === name).length;
+function countIn({ itemStates }: ReplicaHoldings, name: ReplicaItemState): number {
+  return itemStates.filter((byte) => REPLICA_ITEM_STATES[byte] === name).length;
 }
 
 function referenceTruth(run: InlineRun, id: string): AcknowledgedItemState {
-  const truth = monitorOf(run.state).truth.truth.get(id);
+  const truth = monitorOf(run.state).truth.latestById.get(id);
   if (truth === undefined) return "unknown";
   if (truth.item === undefined) return countsAsLost(run, id) ? "deleteLost" : "deleted";
   return countsAsLost(run, id) ? "lost" : "true";
 }
 
-function expectRight(run: InlineRun, { truth, replicas }: Holdings, reader: Reader, seen: Set<ReplicaItemState>): void {
-  for (const [slot, { standings, alive }] of replicas.entries()) {
+function expectRight(
+  run: InlineRun,
+  { acknowledgedStates, replicas }: Holdings,
+  reader: Reader,
+  seen: Set<ReplicaItemState>,
+): void {
+  for (const [slot, { itemStates, alive }] of replicas.entries()) {
     expect(alive).toBe(run.state.members[slot]?.alive);
-    const names = Array.from(standings, (byte) => present(REPLICA_ITEM_STATES[byte], "a name"));
+    const names = Array.from(itemStates, (byte) => assertDefined(REPLICA_ITEM_STATES[byte], "a name"));
     for (const name of names) seen.add(name);
     if (isSent(run, slot)) continue;
     const slow = reader.ids.map((id) => referenceItemState(run, slot, id));
@@ -145,14 +150,14 @@ function expectRight(run: InlineRun, { truth, replicas }: Holdings, reader: Read
       Object.fromEntries(slow.map((name, at) => [reader.ids[at], name])),
     );
   }
-  expect(Array.from(truth, (byte) => ACKNOWLEDGED_ITEM_STATES[byte])).toEqual(
+  expect(Array.from(acknowledgedStates, (byte) => ACKNOWLEDGED_ITEM_STATES[byte])).toEqual(
     reader.ids.map((id) => referenceTruth(run, id)),
   );
 }
 
 /** Asserts that the reader has every acknowledged embedding and every stored id. */
 function expectShown(run: InlineRun, reader: Reader): void {
-  for (const { item } of monitorOf(run.state).truth.truth.values()) {
+  for (const { item } of monitorOf(run.state).truth.latestById.values()) {
     if (item === undefined) continue;
     expect(reader.embeddings[reader.ids.indexOf(item.id)]).toEqual(item.embedding.values);
   }
@@ -190,16 +195,16 @@ describe("item states", () => {
     run.runUntil(seconds(1));
     const ledger = new ItemLedger(4);
     const first = ledger.holdings(run.state, monitorOf(run.state).truth, INITIAL_HOLDINGS_CURSOR);
-    expect(first.news.ids).toHaveLength(first.size);
-    expect(first.news.embeddings).toHaveLength(first.size * first.news.dimension);
-    expect(ledger.holdings(run.state, monitorOf(run.state).truth, first.known).news.ids).toEqual([]);
+    expect(first.updates.ids).toHaveLength(first.size);
+    expect(first.updates.embeddings).toHaveLength(first.size * first.updates.dimension);
+    expect(ledger.holdings(run.state, monitorOf(run.state).truth, first.cursor).updates.ids).toEqual([]);
     run.runUntil(seconds(3));
-    const later = ledger.holdings(run.state, monitorOf(run.state).truth, first.known);
-    expect(later.news.ids.length).toBeGreaterThan(0);
-    expect(later.news.ids.length).toBeLessThan(20);
-    expect(ledger.holdings(run.state, monitorOf(run.state).truth, { ...later.known, epoch: 3 }).news.ids).toHaveLength(
-      later.size,
-    );
+    const later = ledger.holdings(run.state, monitorOf(run.state).truth, first.cursor);
+    expect(later.updates.ids.length).toBeGreaterThan(0);
+    expect(later.updates.ids.length).toBeLessThan(20);
+    expect(
+      ledger.holdings(run.state, monitorOf(run.state).truth, { ...later.cursor, epoch: 3 }).updates.ids,
+    ).toHaveLength(later.size);
   });
 
   it("report an unacknowledged delete in a snapshot as deleted rather than missing", () => {
@@ -231,15 +236,17 @@ describe("item states", () => {
     const ledger = new ItemLedger(1);
     const then = ledger.holdings(run.state, monitorOf(run.state).truth, INITIAL_HOLDINGS_CURSOR);
     run.runUntil(seconds(20));
-    const now = ledger.holdings(run.state, monitorOf(run.state).truth, then.known);
+    const now = ledger.holdings(run.state, monitorOf(run.state).truth, then.cursor);
     expect(now.size).toBeGreaterThan(then.size);
-    const again = ledger.holdings(past.state, monitorOf(past.state).truth, now.known);
+    const again = ledger.holdings(past.state, monitorOf(past.state).truth, now.cursor);
     expect(again.size).toBe(now.size);
-    expect(again.truth.slice(0, then.size)).toEqual(then.truth);
-    expect(again.replicas.map(({ standings }) => standings.slice(0, then.size))).toEqual(
-      then.replicas.map(({ standings }) => standings),
+    expect(again.acknowledgedStates.slice(0, then.size)).toEqual(then.acknowledgedStates);
+    expect(again.replicas.map(({ itemStates }) => itemStates.slice(0, then.size))).toEqual(
+      then.replicas.map(({ itemStates }) => itemStates),
     );
-    expect([...again.truth.slice(then.size)].every((byte) => ACKNOWLEDGED_ITEM_STATES[byte] === "unknown")).toBe(true);
+    expect(
+      [...again.acknowledgedStates.slice(then.size)].every((byte) => ACKNOWLEDGED_ITEM_STATES[byte] === "unknown"),
+    ).toBe(true);
   });
 
   it("show items as missing during a partition and as incoming after it", () => {
@@ -250,7 +257,7 @@ describe("item states", () => {
     const ledger = new ItemLedger(1);
     const countOf = (name: ReplicaItemState, slot: number) => {
       const { replicas } = ledger.holdings(run.state, monitorOf(run.state).truth, INITIAL_HOLDINGS_CURSOR);
-      return countIn(present(replicas[slot], "a replica"), name);
+      return countIn(assertDefined(replicas[slot], "a replica"), name);
     };
     run.command({ kind: "partition", groups: [[replicaId(1), replicaId(2), ...clientIds(3)], [replicaId(3)]] });
     run.runUntil(seconds(6));
@@ -296,10 +303,10 @@ describe("the items of a sharded cluster", () => {
     };
     run.runUntil(seconds(1));
     const { truths, found } = look(INITIAL_HOLDINGS_CURSOR);
-    const told = found.news.ids.map((id, at) => [id, found.shards[found.news.positions[at] ?? -1]]);
-    const stored = truths.flatMap(({ truth }, shard) => [...truth.keys()].map((id) => [id, shard]));
+    const told = found.updates.ids.map((id, at) => [id, found.shards[found.updates.positions[at] ?? -1]]);
+    const stored = truths.flatMap(({ latestById }, shard) => [...latestById.keys()].map((id) => [id, shard]));
     expect(Object.fromEntries(told)).toEqual(Object.fromEntries(stored));
     expect(found.size).toBe(told.length);
-    expect(look(found.known).found.news.ids).toEqual([]);
+    expect(look(found.cursor).found.updates.ids).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../../src/model/cluster/world.ts";
@@ -16,7 +16,7 @@ it("lets every voter win, and the last entry survive, if the logs are equal when
     new InlineRun({ ...config, workload: { ...config.workload, writesPerSecond: 0 } }, tinyDataset),
   );
   run.runUntil(seconds(2));
-  const leader = present(liveLeader(run.state), "a leader");
+  const leader = assertDefined(liveLeader(run.state), "a leader");
   run.command({ kind: "crash", replicaId: leader.id });
   run.runUntil(seconds(2.01));
   const { truth } = monitorOf(run.state);

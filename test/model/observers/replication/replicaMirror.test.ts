@@ -1,7 +1,7 @@
 // The mirror that observers derive from a replica's disk equals that replica's item store, and any mismatch is
 // detected.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -9,7 +9,7 @@ import type { Run } from "../../../../src/model/cluster/run.ts";
 import { copyRun } from "../../../../src/model/history/copyRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import type { ReplicaMirror } from "../../../../src/model/observers/replication/mirrorInterface.ts";
-import { mirrorOf, tryMirrorOf } from "../../../../src/model/observers/replication/replicaMirror.ts";
+import { findMirror, mirrorOf } from "../../../../src/model/observers/replication/replicaMirror.ts";
 import { recallNow } from "../../../../src/model/observers/search/recallProbe.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { LOG_CAPACITY } from "../../../../src/model/protocol/replication/log.ts";
@@ -66,7 +66,7 @@ describe("the mirror of a replica", () => {
     const config = dataChurnConfig(2);
     const workload = { ...DEFAULT_WORKLOAD, ...config.workload, writesPerSecond: 1_000, maxOpen: 1_000 };
     const run = new InlineRun({ ...config, workload }, tinyDataset);
-    const member = present(run.state.members[0], "a member");
+    const member = assertDefined(run.state.members[0], "a member");
     const end = seconds(LOG_CAPACITY / 1_000 + 4);
     let made = 0;
     let mirror: ReplicaMirror | undefined;
@@ -112,12 +112,12 @@ describe("the mirror of a replica", () => {
   it("finds that a disk does not hold what its replica says it has applied", () => {
     const run = withMonitor(new InlineRun(dataChurnConfig(2), tinyDataset));
     run.runUntil(seconds(2));
-    const member = present(run.state.members[1], "a member");
+    const member = assertDefined(run.state.members[1], "a member");
     expect(mirrorOf(member)).toBeDefined();
     member.disk.entries.splice(3, 1);
     expect(() => mirrorOf(member)).toThrow("what r2 says it has applied is not what its disk holds");
     // The variants that observers use during a run do not throw.
-    expect(tryMirrorOf(member)).toBeUndefined();
+    expect(findMirror(member)).toBeUndefined();
     expect(recallNow(run.state, monitorOf(run.state).truth)[1]).toBeNaN();
   });
 });

@@ -1,7 +1,7 @@
 // Measures the time during which no write could be acknowledged, even if no client is writing.
 import { describe, expect, it } from "vitest";
 import { clientIds, replicaId } from "../../../../src/base/ids.ts";
-import { between, type Micros, seconds, ZERO } from "../../../../src/base/units.ts";
+import { type Micros, seconds, timeBetween, ZERO } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
@@ -46,7 +46,7 @@ class MeteredCluster {
   unavailableIn(duration: Micros): Micros {
     const before = this.#availability.unavailable();
     this.run.runFor(duration);
-    return between(before, this.#availability.unavailable());
+    return timeBetween(before, this.#availability.unavailable());
   }
 }
 
@@ -63,7 +63,7 @@ describe("availability", () => {
     const gone = watched.unavailableIn(seconds(3));
     const next = monitorOf(watched.run.state).leaderships.at(-1);
     expect(next?.replicaId).not.toBe(r1);
-    expect(gone).toBe(between(seconds(1), next?.from ?? ZERO));
+    expect(gone).toBe(timeBetween(seconds(1), next?.from ?? ZERO));
     expect(watched.unavailableIn(seconds(3))).toBe(ZERO);
   });
 

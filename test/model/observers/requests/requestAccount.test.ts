@@ -134,7 +134,9 @@ it("continues in a copy of the run without touching the original", () => {
 
 it("remembers only open requests, and a bounded number of outages", () => {
   const run = runTo({ ...blocked, actions: [{ at: "1s", do: "crash", replica: "r3" }] }, 30);
-  expect(monitorOf(run.state).openRequests.size).toBe(run.state.clients.flatMap(({ open }) => open).length);
+  expect(monitorOf(run.state).openRequests.size).toBe(
+    run.state.clients.flatMap(({ openOperations }) => openOperations).length,
+  );
   const history = { spans: [], omitted: 0 };
   for (let at = 0; at < MAX_WRITE_OUTAGES + 7; at += 1)
     addOutageSpan(history, { from: seconds(at), to: seconds(at + 0.5), isOngoing: false, waits: [] });

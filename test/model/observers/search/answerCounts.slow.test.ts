@@ -1,7 +1,7 @@
 // Checks the counts of correct, stale and missing answers against a slow reference that copies the ground truth for
 // every query.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { type Micros, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -61,10 +61,10 @@ class ReferenceChecker {
 
   readonly observer: Observer = {
     replica: (id) => {
-      const { disk } = present(this.#state.members[id - 1], "a replica");
+      const { disk } = assertDefined(this.#state.members[id - 1], "a replica");
       for (const entry of disk.entries.slice(-100)) {
         if (this.#seen.has(entry)) continue;
-        this.#termBefore.set(`${entry.term} ${entry.index}`, present(termAt(disk, entry.index - 1), "a term"));
+        this.#termBefore.set(`${entry.term} ${entry.index}`, assertDefined(termAt(disk, entry.index - 1), "a term"));
         this.#seen.add(entry);
         this.#writes.push(entry);
       }
@@ -96,7 +96,7 @@ class ReferenceChecker {
   #ask(requestId: number, question: ReadQuery): void {
     const k = question.kind === "search" ? question.k : undefined;
     const values = question.kind === "search" ? question.query.values : undefined;
-    const truth = [...monitorOf(this.#state).truth.truth];
+    const truth = [...monitorOf(this.#state).truth.latestById];
     const items = truth.flatMap(([, { item }]) => (item === undefined ? [] : [item]));
     this.#asked.set(requestId, {
       best:
@@ -174,7 +174,7 @@ class ReferenceChecker {
 
   counts(): SearchQualityCounts {
     const { right, wrong, outdated, missing, ghost, empty, lastRightAt, stale } = this;
-    return { right, wrong, outdated, missing, ghost, skipped: 0, empty, lastRightAt, stale };
+    return { right, wrong, outdated, missing, ghost, skipped: 0, empty, lastCorrectAt: lastRightAt, stale };
   }
 }
 
@@ -187,7 +187,7 @@ function busyRun(
   const workload = { ...config.workload, searchesPerSecond: 50, readsPerSecond: 50, k: 6 };
   const run = withMonitor(new InlineRun({ ...config, workload }, tinyDataset), {
     ...PAGE_MONITORING,
-    customers: counted,
+    answerQuality: counted,
   });
   const judge = new ReferenceChecker(run.state);
   const quality = new ReadQuality(run.state);
@@ -206,7 +206,7 @@ describe("answer counts", () => {
         if (command.kind !== "aimed") run.command(command);
       }
       run.runUntil(seconds(12));
-      const { counts, open, replaced } = present(monitorOf(run.state).customers, "customers");
+      const { counts, openSearches, pastStates } = assertDefined(monitorOf(run.state).answerCounts, "customers");
       expect(counts).toEqual(judge.counts());
       const unanswered = clientFiguresOf(run.state).searches.failed;
       expect(unanswered).toBe(judge.unanswered);
@@ -215,8 +215,8 @@ describe("answer counts", () => {
       expect(counts.stale).toBe(stale);
       staleReads += judge.staleReads;
       // Memory is bounded by the open requests.
-      expect(open.size).toBeLessThan(150);
-      expect(replaced.length).toBeLessThan(1_000);
+      expect(openSearches.size).toBeLessThan(150);
+      expect(pastStates.length).toBeLessThan(1_000);
       for (const [kind, sum] of Object.entries(kinds))
         Object.assign(kinds, { [kind]: sum + Reflect.get({ ...counts, unanswered }, kind) });
     }
@@ -229,11 +229,11 @@ describe("answer counts", () => {
     const copy = copyRun(run, tinyDataset);
     run.runUntil(seconds(5));
     copy.runUntil(seconds(5));
-    expect(monitorOf(copy.state).customers).toEqual(monitorOf(run.state).customers);
+    expect(monitorOf(copy.state).answerCounts).toEqual(monitorOf(run.state).answerCounts);
     const { run: uncounted } = busyRun(2, false);
     uncounted.runUntil(seconds(2));
     uncounted.runUntil(seconds(5));
-    expect(monitorOf(uncounted.state).customers).toBeUndefined();
+    expect(monitorOf(uncounted.state).answerCounts).toBeUndefined();
     expect(uncounted.hash()).toBe(run.hash());
   });
 
@@ -247,7 +247,7 @@ describe("answer counts", () => {
     );
     const quality = new ReadQuality(run.state);
     run.state.observer = combineObservers([quality.observer]);
-    const draft = present(present(dataset.items[3], "an item").drafts[0], "a draft");
+    const draft = assertDefined(assertDefined(dataset.items[3], "an item").drafts[0], "a draft");
     const [first, second, third] = [clientId(1), clientId(2), clientId(3)];
     run.runUntil(seconds(1));
     const { embedding: values, payload } = draft;
@@ -262,7 +262,7 @@ describe("answer counts", () => {
     expect([run.state.counters.writesAcknowledged, countTimedOutWrites(run.state)]).toEqual([2, 1]);
     run.command({ kind: "search", client: third, values, k: 5 });
     run.runUntil(seconds(10));
-    expect(monitorOf(run.state).customers?.counts).toMatchObject({ wrong: 1, missing: 1 });
+    expect(monitorOf(run.state).answerCounts?.counts).toMatchObject({ wrong: 1, missing: 1 });
     expect(quality.report()).toMatchObject({ searches: 1, stale: 1 });
   });
 
@@ -277,7 +277,7 @@ describe("answer counts", () => {
       const quality = new ReadQuality(run.state);
       run.state.observer = combineObservers([quality.observer]);
       run.runUntil(seconds(6));
-      const { counts } = present(monitorOf(run.state).customers, "customers");
+      const { counts } = assertDefined(monitorOf(run.state).answerCounts, "customers");
       expect(counts).toMatchObject({ stale: 0, missing: 0, outdated: 0, ghost: 0 });
       expect(counts.skipped).toBeGreaterThan(0);
       expect(counts.wrong).toBe(counts.skipped);
@@ -291,17 +291,17 @@ describe("answer counts", () => {
     const workload = { ...DEFAULT_WORKLOAD, clients: 1, writesPerSecond: 0, searchesPerSecond: 10 };
     const run = withMonitor(new InlineRun({ ...config, cluster, workload }, datasetByName("products")));
     run.runUntil(seconds(2));
-    const before = present(monitorOf(run.state).customers, "customers").counts;
+    const before = assertDefined(monitorOf(run.state).answerCounts, "customers").counts;
     expect(before).toMatchObject({ wrong: 0, empty: 0 });
     expect(clientFiguresOf(run.state).searches.failed).toBe(0);
     expect(before.right).toBeGreaterThan(15);
-    expect(before.lastRightAt).toBeGreaterThan(seconds(1.8));
+    expect(before.lastCorrectAt).toBeGreaterThan(seconds(1.8));
     run.command({ kind: "wipe", replicaId: replicaId(1) });
-    const since = monitorOf(run.state).customers?.counts.lastRightAt;
+    const since = monitorOf(run.state).answerCounts?.counts.lastCorrectAt;
     run.runUntil(seconds(6));
-    const after = present(monitorOf(run.state).customers, "customers").counts;
+    const after = assertDefined(monitorOf(run.state).answerCounts, "customers").counts;
     expect(after.empty).toBeGreaterThan(15);
-    expect(after.lastRightAt).toBe(since);
+    expect(after.lastCorrectAt).toBe(since);
     run.command({ kind: "crash", replicaId: replicaId(1) });
     run.runUntil(seconds(12));
     expect(clientFiguresOf(run.state).searches.failed).toBeGreaterThan(15);

@@ -1,6 +1,6 @@
 // Incrementally maintained top-k lists equal a fresh search after any puts and deletes, including ties.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../src/base/ids.ts";
 import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
 import { ChangeLog } from "../../../../src/model/observers/replication/itemChangeLog.ts";
@@ -33,7 +33,7 @@ class RandomItemSet {
 
   put(id: string): void {
     this.#count += 1;
-    const embedding = present(this.embeddings[nextBelow(this.rng, this.embeddings.length)], "an embedding");
+    const embedding = assertDefined(this.embeddings[nextBelow(this.rng, this.embeddings.length)], "an embedding");
     const version = { term: term(1), logIndex: logIndex(this.#count) };
     this.#set(id, { id, embedding, payload: { kind: "colour", name: id, hex: "#808080" }, version });
   }
@@ -43,7 +43,7 @@ class RandomItemSet {
   }
 
   #set(id: string, item: Item | undefined): void {
-    this.log.note(id, this.items.get(id), item);
+    this.log.record(id, this.items.get(id), item);
     if (item === undefined) this.items.delete(id);
     else this.items.set(id, item);
   }
@@ -71,12 +71,12 @@ describe("incremental top-k lists", () => {
         if (nextBelow(shop.rng, 100) < deletes) shop.delete(id);
         else shop.put(id);
       }
-      lists.follow(present(shop.log.since(known), "changes"), () => shop.items.values());
+      lists.applyChanges(assertDefined(shop.log.changesSince(known), "changes"), () => shop.items.values());
       known = shop.log.count;
       expectLists(lists, queries, shop.items);
     }
     for (const id of [...shop.items.keys()]) shop.delete(id);
-    lists.follow(present(shop.log.since(known), "changes"), () => shop.items.values());
+    lists.applyChanges(assertDefined(shop.log.changesSince(known), "changes"), () => shop.items.values());
     expectLists(lists, queries, shop.items);
   });
 
@@ -86,15 +86,15 @@ describe("incremental top-k lists", () => {
     for (let at = 0; at < 150; at += 1) shop.put(`i-${at}`);
     const lists = new IncrementalTopK(new FixedQueries(queries), K, shop.items.values());
     const before = queries.map((_, query) => lists.nearest(query).slice(0, K));
-    lists.untouch();
+    lists.markClean();
     const known = shop.log.count;
     shop.put("i-170");
-    shop.delete(present(before[2]?.[0], "the nearest").id);
-    lists.follow(present(shop.log.since(known), "changes"), () => shop.items.values());
-    expect(lists.touched[2]).toBe(1);
-    expect([...lists.touched]).toContain(0);
+    shop.delete(assertDefined(before[2]?.[0], "the nearest").id);
+    lists.applyChanges(assertDefined(shop.log.changesSince(known), "changes"), () => shop.items.values());
+    expect(lists.isDirty[2]).toBe(1);
+    expect([...lists.isDirty]).toContain(0);
     for (const [query, was] of before.entries()) {
-      if (lists.touched[query] === 0) expect(lists.nearest(query).slice(0, K)).toEqual(was);
+      if (lists.isDirty[query] === 0) expect(lists.nearest(query).slice(0, K)).toEqual(was);
     }
   });
 });
@@ -103,12 +103,12 @@ describe("a log of changes", () => {
   it("returns recent changes, or undefined to a reader that is too far behind", () => {
     const shop = new RandomItemSet(3);
     shop.put("a");
-    expect(shop.log.since(0)?.map(({ id }) => id)).toEqual(["a"]);
+    expect(shop.log.changesSince(0)?.map(({ id }) => id)).toEqual(["a"]);
     for (let at = 0; at < 5_000; at += 1) shop.put(`i-${at}`);
-    expect(shop.log.since(0)).toBeUndefined();
-    expect(shop.log.since(5_000)?.map(({ id }) => id)).toEqual(["i-4999"]);
+    expect(shop.log.changesSince(0)).toBeUndefined();
+    expect(shop.log.changesSince(5_000)?.map(({ id }) => id)).toEqual(["i-4999"]);
     shop.delete("nothing there");
     // Deleting an absent item is still logged, because item states depend on it.
-    expect(shop.log.since(5_001)).toEqual([{ id: "nothing there", before: undefined, after: undefined }]);
+    expect(shop.log.changesSince(5_001)).toEqual([{ id: "nothing there", before: undefined, after: undefined }]);
   });
 });

@@ -1,8 +1,8 @@
 // Detects when a client's answer misses its own write.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
-import { after, type Micros, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { loadBuiltInScenario } from "../../../../src/data/scenarios/loadBuiltIn.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -13,9 +13,9 @@ import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leader
 import { withMonitor } from "../../../support/withMonitor.ts";
 
 function missedIn(run: InlineRun, client: number): MissedWrite | undefined {
-  const travelled = { end: run.state.now, fact: run.state.facts.last, branch: 0 };
-  const playback = { runId: 1, playing: true, playbackRate: 1, reachedRate: 1, failure: undefined, travelled };
-  return buildFrame(run.state, playback).clients[client - 1]?.missed;
+  const extent = { end: run.state.now, lastSequence: run.state.eventSequence.last, branch: 0 };
+  const playback = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent };
+  return buildFrame(run.state, playback).clients[client - 1]?.missedWrite;
 }
 
 /** The write that c3 misses at each given time in the read-your-writes scenario. */
@@ -29,7 +29,7 @@ function missedBy(instants: readonly Micros[]): readonly (MissedWrite | undefine
     for (let next = left[0]; next !== undefined && next.at <= at; next = left[0]) {
       left.shift();
       run.runUntil(next.at);
-      run.take(next);
+      run.applyCommand(next);
     }
     run.runUntil(at);
     return missedIn(run, 3);
@@ -38,14 +38,14 @@ function missedBy(instants: readonly Micros[]): readonly (MissedWrite | undefine
 
 describe("a client that reads its own write", () => {
   it("misses it where any replica may answer, and finds it under the session policy", () => {
-    const [stale, session] = missedBy([seconds(7.5), after(seconds(24), millis(500))]);
-    expect(stale).toMatchObject({ id: "p-001", deleted: false, behind: true, by: 3 });
+    const [stale, session] = missedBy([seconds(7.5), addTime(seconds(24), millis(500))]);
+    expect(stale).toMatchObject({ id: "p-001", deleted: false, wasReplicaBehind: true, answeredBy: 3 });
     expect(stale?.age).toBeLessThan(seconds(0.5));
     expect(session).toBeUndefined();
   });
 
   it("misses it when clock skew lets an older write win", () => {
-    const { payload, embedding: values } = present(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
+    const { payload, embedding: values } = assertDefined(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
     const config = leaderlessTestConfig({ seed: 1, cluster: { replicaCount: 3, writeQuorum: 1, readQuorum: 1 } });
     const rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
     const run = withMonitor(
@@ -61,7 +61,7 @@ describe("a client that reads its own write", () => {
       asks({ kind: "write", client, draft: { kind: "put", id: "one", values, payload } });
     for (const client of [3, 1].map(clientId)) asks({ kind: "search", client, values, k: 3 });
     expect(missedIn(run, 3)).toBeUndefined();
-    expect(missedIn(run, 1)).toMatchObject({ id: "one", deleted: false, by: 1, outstamped: true });
+    expect(missedIn(run, 1)).toMatchObject({ id: "one", deleted: false, answeredBy: 1, wasOutstamped: true });
     // What another client has deleted since is not missed.
     asks({ kind: "write", client: clientId(3), draft: { kind: "delete", id: "one" } });
     asks({ kind: "search", client: clientId(1), values, k: 3 });

@@ -1,6 +1,6 @@
 // The incremental recall probe matches a brute-force reference under random faults, and does not affect the run.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -36,13 +36,13 @@ const ring: DatasetContent = {
 
 /** Whether a replica has applied a delete of `id` newer than `version`, in its log or its snapshot. */
 function isDeletedHere(run: InlineRun, slot: number, { id, version }: Item): boolean {
-  const { disk, status } = present(run.state.members[slot], "a member");
+  const { disk, status } = assertDefined(run.state.members[slot], "a member");
   const { lastIncludedTerm, lastIncludedIndex } = disk.snapshot;
   const inLog = disk.entries
     .filter(({ index, operation }) => index <= status.lastApplied && operation.kind === "delete" && operation.id === id)
     .map((entry) => ({ term: entry.term, logIndex: entry.index }));
-  const folded = (monitorOf(run.state).truth.logged.get(id) ?? []).filter(
-    (write) => write.deletes && compareVersions(write, { term: lastIncludedTerm, logIndex: lastIncludedIndex }) <= 0,
+  const folded = (monitorOf(run.state).truth.loggedWrites.get(id) ?? []).filter(
+    (write) => write.isDelete && compareVersions(write, { term: lastIncludedTerm, logIndex: lastIncludedIndex }) <= 0,
   );
   return [...inLog, ...folded].some((deletion) => compareVersions(deletion, version) > 0);
 }
@@ -55,15 +55,15 @@ function referenceRecall(run: InlineRun, dataset: DatasetContent, slot: number):
   if (replica === undefined) return Number.NaN;
   const { k } = run.state.config.workload;
   const count = Math.min(PROBE_QUERIES, dataset.items.length);
-  const truth = [...monitorOf(run.state).truth.truth.values()].flatMap(({ item }): Item[] =>
+  const truth = [...monitorOf(run.state).truth.latestById.values()].flatMap(({ item }): Item[] =>
     item === undefined ? [] : [item],
   );
   // Matrices are cached per owner, so reusing these owners shares them across queries.
   const [ofTruth, ofReplica] = [{}, {}];
   let sum = 0;
   for (let at = 0; at < count; at += 1) {
-    const item = present(dataset.items[Math.floor((at * dataset.items.length) / count)], "an item");
-    const query = createEmbedding(present(item.drafts[0], "a draft").embedding);
+    const item = assertDefined(dataset.items[Math.floor((at * dataset.items.length) / count)], "an item");
+    const query = createEmbedding(assertDefined(item.drafts[0], "a draft").embedding);
     const best = findNearest(ofTruth, () => truth, query, k).map((found) => found.item);
     const found = findNearest(ofReplica, () => replica.store.items.values(), query, k).map((one) => one.item);
     // Work out the ideal answer: the ground truth combined with this replica's newer writes.
@@ -72,7 +72,7 @@ function referenceRecall(run: InlineRun, dataset: DatasetContent, slot: number):
       return here === undefined ? isDeletedHere(run, slot, one) : compareVersions(here.version, one.version) > 0;
     };
     const newer = found.filter(({ id, version }) => {
-      const known = monitorOf(run.state).truth.truth.get(id);
+      const known = monitorOf(run.state).truth.latestById.get(id);
       return known === undefined || compareVersions(version, known.version) > 0;
     });
     const untouched = truth.filter(
@@ -148,7 +148,7 @@ describe("the continuous probe", () => {
     const run = withMonitor(new InlineRun(defaultRun(7), datasetByName("products")));
     const told = () => monitorOf(run.state).outbox.events.filter(({ fact }) => fact.kind === "storeDiffers");
     run.runUntil(seconds(2.5));
-    present(run.state.members[1], "r2").disk.entries.splice(3, 1);
+    assertDefined(run.state.members[1], "r2").disk.entries.splice(3, 1);
     run.runUntil(seconds(6));
     expect(told()).toMatchObject([{ at: seconds(3), source: "world", fact: { replicaId: replicaId(2) } }]);
     expect(monitorOf(run.state).outbox.recalls.at(-1)?.recall).toEqual([
@@ -171,14 +171,14 @@ describe("the continuous probe", () => {
     run.runUntil(seconds(10));
     const { recalls } = monitorOf(run.state).outbox;
     expect(recalls.map(({ at }) => at)).toEqual(Array.from({ length: 10 }, (_, at) => seconds(at + 1)));
-    const last = present(recalls.at(-1), "a sample").recall;
+    const last = assertDefined(recalls.at(-1), "a sample").recall;
     expect(last[0]).toBe(1);
     expect(last[1]).toBeNaN();
     expect(last[2]).toBeLessThan(0.97);
     expect(last[2]).toBeGreaterThan(0.5);
 
     const again = copyRun(run, datasetByName("products"));
-    monitorOf(again.state).beginWaiting(again.state, { fact: 0, at: seconds(12), sampleAt: seconds(12) });
+    monitorOf(again.state).beginWaiting(again.state, { lastSequence: 0, at: seconds(12), sampleAt: seconds(12) });
     again.runUntil(seconds(14));
     expect(monitorOf(again.state).outbox.recalls.map(({ at }) => at)).toEqual([seconds(13), seconds(14)]);
   });

@@ -1,6 +1,6 @@
 // Tracks a user's search: which replicas took part, which answered, and how accurate the answer was.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -67,7 +67,7 @@ describe("a user's search", () => {
 
   it("tells who took part in a quorum, the coordinator first, and who answered", () => {
     const asked = ask(aRun({ readPolicy: "quorum", readQuorum: 2 }));
-    expect(asked).toMatchObject({ outcome: "answered", wanted: 2, coordinator: asked.sentTo[0] });
+    expect(asked).toMatchObject({ outcome: "answered", quorumSize: 2, coordinator: asked.sentTo[0] });
     expect(asked.parts).toHaveLength(2);
     expect(asked.parts[0]?.replicaId).toBe(asked.coordinator);
     expect(asked.parts.map((part) => part.replicaId)).toContain(asked.answeredBy);
@@ -139,13 +139,13 @@ describe("a user's search", () => {
     let faults = 0;
     for (const [at, { drafts }] of [...CONTENDED_DATASET.items, ...CONTENDED_DATASET.items].entries()) {
       const monitor = monitorOf(run.state);
-      const before = monitor.customers?.counts.stale ?? 0;
+      const before = monitor.answerCounts?.counts.stale ?? 0;
       const client = at % 2 === 0 ? c1 : c3;
-      run.command({ kind: "search", client, values: present(drafts[0], "a draft").embedding, k: 4 });
+      run.command({ kind: "search", client, values: assertDefined(drafts[0], "a draft").embedding, k: 4 });
       run.runFor(millis(200));
-      const asked = present(listUserSearches(monitor.searches)[0], "the search");
+      const asked = assertDefined(listUserSearches(monitor.searches)[0], "the search");
       const isWrong = [...asked.neighbours, ...asked.missing].some(({ fault }) => STALE_FAULTS.has(fault));
-      expect((monitor.customers?.counts.stale ?? 0) - before).toBe(isWrong ? 1 : 0);
+      expect((monitor.answerCounts?.counts.stale ?? 0) - before).toBe(isWrong ? 1 : 0);
       if (isWrong) faults += 1;
     }
     expect(faults).toBeGreaterThan(0);

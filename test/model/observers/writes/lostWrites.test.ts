@@ -1,9 +1,9 @@
 // Counting and describing lost writes, including doomed ones that are still on a disk but will be overwritten.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, nameOf, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, nextBetween, nextChance, nextFraction, rngStream, Stream } from "../../../../src/base/rng.ts";
-import { after, between, type Micros, millis, NEVER, seconds } from "../../../../src/base/units.ts";
+import { addTime, type Micros, millis, NEVER, seconds, timeBetween } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
@@ -30,7 +30,7 @@ function afterTheCrash(): InlineRun {
   };
   const run = withMonitor(new InlineRun(config, tinyDataset));
   run.runUntil(seconds(3));
-  const leader = present(
+  const leader = assertDefined(
     run.state.members.find(({ status }) => status.role === "leader"),
     "a leader",
   ).id;
@@ -43,21 +43,21 @@ function afterTheCrash(): InlineRun {
 
 function frameAt(run: InlineRun, at: Micros) {
   run.runUntil(at);
-  const travelled = { end: at, fact: run.state.facts.last, branch: 0 };
+  const extent = { end: at, lastSequence: run.state.eventSequence.last, branch: 0 };
   return buildFrame(run.state, {
     runId: 1,
-    playing: true,
+    isPlaying: true,
     playbackRate: 1,
-    reachedRate: 1,
+    actualRate: 1,
     failure: undefined,
-    travelled,
+    extent,
   });
 }
 
 describe("lost and doomed writes together", () => {
   it("stay constant after the crash as doomed writes become lost", () => {
     const run = afterTheCrash();
-    const pictures = Array.from({ length: 20 }, (_, step) => frameAt(run, after(seconds(5.1), millis(step * 300))));
+    const pictures = Array.from({ length: 20 }, (_, step) => frameAt(run, addTime(seconds(5.1), millis(step * 300))));
     const sums = pictures.map(({ counters, doomedWrites }) => counters.acknowledgedWritesLost + doomedWrites);
     expect(sums[0]).toBeGreaterThan(10);
     expect(new Set(sums).size).toBe(1);
@@ -91,7 +91,7 @@ describe("the list of replicas that held a lost write", () => {
     runWithDataChurn(seed, seconds(8), (run) => {
       seen ??= holdersSeen(run);
       const { truth } = monitorOf(run.state);
-      for (const write of unsettledWrites(truth).filter(({ lost }) => lost)) {
+      for (const write of unsettledWrites(truth).filter(({ isLost }) => isLost)) {
         const { term, logIndex } = write.version;
         const named = holdersOf(truth, write).map((slot) => nameOf(replicaId(slot + 1)));
         expect(new Set(named)).toEqual(seen.get(`${term} ${logIndex}`));
@@ -120,8 +120,8 @@ describe("a write overwritten because of clock skew", () => {
     run.command({ kind: "clock", replicaId: replicaId(3), offset: seconds(1), drift: 0 });
     const { events } = frameAt(run, seconds(3));
     const [loss] = events.flatMap(({ fact }) => (fact.kind === "writeLost" ? [fact] : []));
-    const { version, to } = present(loss, "a loss");
-    expect(compareVersions(present(to, "the write that won"), version)).toBeGreaterThan(0);
+    const { version, to } = assertDefined(loss, "a loss");
+    expect(compareVersions(assertDefined(to, "the write that won"), version)).toBeGreaterThan(0);
     const broken = events.flatMap(({ fact }) =>
       fact.kind === "verdictBroken" && fact.name === "AcknowledgedWritesKept" ? [fact.message] : [],
     );
@@ -152,9 +152,9 @@ function lossesByTheDocs(seed: number) {
       const isSame = (version: Version) => (other: Acknowledged) => compareVersions(other.version, version) === 0;
       const alike = saved.filter(({ id }) => id === write.id);
       if (write.isLost || alike.some(({ beganAt }) => beganAt > write.endedAt)) continue;
-      const held = members.flatMap(({ disk: { peerDisk } }) => [
-        ...(peerDisk?.versions.get(write.id) ?? []),
-        ...(peerDisk?.hints ?? []).map(({ stored }) => stored).filter(({ id }) => id === write.id),
+      const held = members.flatMap(({ disk: { leaderlessDisk } }) => [
+        ...(leaderlessDisk?.versions.get(write.id) ?? []),
+        ...(leaderlessDisk?.hints ?? []).map(({ stored }) => stored).filter(({ id }) => id === write.id),
       ]);
       write.isLost = held.every(({ version }) => (alike.find(isSame(version))?.endedAt ?? NEVER) < write.beganAt);
     }
@@ -166,7 +166,7 @@ function lossesByTheDocs(seed: number) {
       fact: ({ at, fact }) => {
         if (fact.kind !== "writeAcknowledged") return;
         const { operation, version, latency } = fact;
-        saved.push({ id: operation.id, version, beganAt: between(latency, at), endedAt: at, isLost: false });
+        saved.push({ id: operation.id, version, beganAt: timeBetween(latency, at), endedAt: at, isLost: false });
       },
     },
   ]);
@@ -209,8 +209,8 @@ describe("clocks that differ by some milliseconds", () => {
     const run = withMonitor(
       new InlineRun({ ...config, workload: calm, network: { ...network, quality: near } }, CONTENDED_DATASET),
     );
-    const { id, drafts } = present(CONTENDED_DATASET.items[0], "an item");
-    const { embedding: values, payload } = present(drafts[0], "a draft");
+    const { id, drafts } = assertDefined(CONTENDED_DATASET.items[0], "an item");
+    const { embedding: values, payload } = assertDefined(drafts[0], "a draft");
     run.command({ kind: "clock", replicaId: replicaId(1), offset: millis(difference), drift: 0 });
     for (const at of [1, 2]) {
       run.runUntil(millis(100 + 5 * at));
@@ -232,7 +232,7 @@ describe("a write that an older one with a later stamp has replaced", () => {
   it.each([58, 144, 146])("is lost once no stored version covers it, seed %i", (seed) => {
     const cluster = { replicaCount: 3, writeQuorum: 2, readQuorum: 1 };
     const { run, monitor } = runLeaderlessWithFaults({ seed, wrongClock: seconds(2), cluster });
-    const truth = present(monitor.truth.peers, "the truth where nobody leads");
+    const truth = assertDefined(monitor.truth.leaderless, "the truth where nobody leads");
     expect(itemsWritten(truth).flatMap((id) => writesAbsentFrom(truth, run.state.members, id))).toEqual([]);
     expect(monitor.lostWrites).toBeGreaterThan(0);
   });
@@ -244,13 +244,13 @@ describe("a write whose only disk is wiped while its copies are under way", () =
     const calm = { ...workload, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
     const run = withMonitor(new InlineRun({ ...config, workload: calm }, CONTENDED_DATASET));
     for (const id of [2, 3]) run.command({ kind: "pause", replicaId: replicaId(id), lasts: seconds(1) });
-    const { id } = present(CONTENDED_DATASET.items[0], "an item");
+    const { id } = assertDefined(CONTENDED_DATASET.items[0], "an item");
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id } });
     run.runUntil(millis(200));
     run.command({ kind: "wipe", replicaId: replicaId(1) });
-    expect(frameAt(run, millis(201)).receipts).toMatchObject([{ outcome: "lost", copies: [] }]);
+    expect(frameAt(run, millis(201)).receipts).toMatchObject([{ outcome: "lost", storedOn: [] }]);
     const later = frameAt(run, seconds(3));
-    expect(later.receipts).toMatchObject([{ outcome: "lost", copies: [1, 2, 3] }]);
-    expect(later.written).toMatchObject([{ id, copies: 3, isOverwritten: false }]);
+    expect(later.receipts).toMatchObject([{ outcome: "lost", storedOn: [1, 2, 3] }]);
+    expect(later.recentWrites).toMatchObject([{ id, replicaCount: 3, isOverwritten: false }]);
   });
 });

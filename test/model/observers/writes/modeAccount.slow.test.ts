@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
@@ -87,7 +87,7 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
     const [acknowledged, lost, failed]: [string[], string[], string[]] = [[], [], []];
     run.state.observer = combineObservers([
       {
-        sent: ({ message }) => {
+        onSend: ({ message }) => {
           if (message.kind === "clientReply" && message.answer.kind === "acknowledged")
             answeredIn.set(message.requestId, run.state.config.cluster.mode);
         },
@@ -108,7 +108,7 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
         ...[1, 2, 3].map(isolate),
         ...MODES.map((mode): Command => ({ kind: "setMode", mode })),
       ];
-      run.command(present(choices[nextBelow(rng, choices.length)], "a command"));
+      run.command(assertDefined(choices[nextBelow(rng, choices.length)], "a command"));
       run.runFor(millis(1 + nextBelow(rng, 900)));
       const { modes } = captureRunFrame(run);
       expect(modes.at(-1)?.mode).toBe(run.state.config.cluster.mode);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId } from "../../../../src/base/ids.ts";
-import { after, micros, seconds } from "../../../../src/base/units.ts";
+import { addTime, micros, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../../src/model/cluster/world.ts";
 import { ChronicleRecorder } from "../../../../src/model/history/chronicleRecorder.ts";
@@ -17,14 +17,14 @@ import { withMonitor } from "../../../support/withMonitor.ts";
 
 function listCopiesInFlight({ state }: InlineRun): number[] {
   return state.queue
-    .inOrder()
+    .sorted()
     .flatMap((one) =>
       one.kind === "message" && one.message.kind === "appendEntries" && one.message.entries.length > 0 ? one.id : [],
     );
 }
 
 function stepUntil(run: InlineRun, isDone: () => boolean): void {
-  while (!isDone() && run.state.now < seconds(5)) run.runUntil(after(run.state.now, micros(100)));
+  while (!isDone() && run.state.now < seconds(5)) run.runUntil(addTime(run.state.now, micros(100)));
   expect(isDone()).toBe(true);
 }
 
@@ -46,7 +46,7 @@ describe.each(["before", "after"])("with the wipe %s the acknowledgement arrives
     // The next full second comes before a new leader can overwrite the write.
     run.runUntil(seconds(3.85));
     run.command({ kind: "backup", keep: 1 });
-    const leader = present(liveLeader(state), "a leader");
+    const leader = assertDefined(liveLeader(state), "a leader");
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-01" } });
     stepUntil(run, () => listCopiesInFlight(run).length > 0);
     const version = logEnd(leader.disk);
@@ -87,15 +87,15 @@ describe.each(["before", "after"])("with the wipe %s the acknowledgement arrives
     for (const flight of listCopiesInFlight(run)) run.command({ kind: "message", flight, action: { kind: "drop" } });
     run.runUntil(seconds(4));
     expect(monitor.lostWrites).toBe(1);
-    const chronicle = { ...recorder.end(), from, to: run.state.now, isCut: false };
+    const chronicle = { ...recorder.end(), from, to: run.state.now, isTruncated: false };
     const facts = chronicle.events.flatMap((event) => event.facts);
-    const { at, sequence } = present(
+    const { at, sequence } = assertDefined(
       facts.find(({ fact }) => fact.kind === "writeLost"),
       "the loss",
     );
     expect(explain(chronicle, { kind: "fact", at, sequence })?.explanation.reason).toMatchObject({
       at: seconds(4),
-      flight: undefined,
+      messageId: undefined,
     });
   });
 
@@ -128,7 +128,7 @@ describe("a write that only paused followers have buffered", () => {
     // This write tells the client who leads.
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-02" } });
     run.runUntil(seconds(3));
-    const leader = present(liveLeader(state), "a leader");
+    const leader = assertDefined(liveLeader(state), "a leader");
     const followers = state.members.map(({ id }) => id).filter((id) => id !== leader.id);
     for (const replicaId of followers) run.command({ kind: "pause", replicaId });
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-01" } });

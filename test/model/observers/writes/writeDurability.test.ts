@@ -63,7 +63,7 @@ class Disks {
       acknowledgedAt: ZERO,
       isLate: false,
       mode: "quorum" as const,
-      needed: 2,
+      requiredAcks: 2,
     };
     return recordAcknowledgedWrite(
       this.acknowledged,
@@ -192,13 +192,13 @@ describe("the ground truth", () => {
     three.append([0, 1, 2], 2, 2);
     three.acknowledge(2, 2, put("a", 0, 1));
     three.acknowledge(1, 1, put("a", 1, 0));
-    expect(three.acknowledged.truth.get("a")?.version).toEqual({ term: 2, logIndex: 2 });
+    expect(three.acknowledged.latestById.get("a")?.version).toEqual({ term: 2, logIndex: 2 });
     three.acknowledge(3, 3, { kind: "delete", id: "old" });
-    expect(three.acknowledged.truth.get("old")).toMatchObject({ item: undefined });
-    expect(three.acknowledged.truth.get("old")?.write?.lost).toBe(true);
+    expect(three.acknowledged.latestById.get("old")).toMatchObject({ item: undefined });
+    expect(three.acknowledged.latestById.get("old")?.write?.isLost).toBe(true);
   });
 
   it("begins with the dataset", () => {
-    expect([...new Disks().acknowledged.truth.keys()]).toEqual(["old"]);
+    expect([...new Disks().acknowledged.latestById.keys()]).toEqual(["old"]);
   });
 });

@@ -100,7 +100,11 @@ describe("during a membership change", () => {
       false,
       true,
     ]);
-    expect(tallyQuorum(rules.electionQuorum(), joint.voters)).toEqual({ among: joint.outgoing, needed: 2, reached: 1 });
+    expect(tallyQuorum(rules.electionQuorum(), joint.voters)).toEqual({
+      electorate: joint.outgoing,
+      needed: 2,
+      count: 1,
+    });
   });
 
   it("needs a majority even in asynchronous mode, until the change commits", () => {

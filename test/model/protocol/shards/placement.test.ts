@@ -24,7 +24,7 @@ describe("a placement table", () => {
       placement,
       seed: fc.nat(1_000),
       count: fc.integer({ min: 1, max: 50 }),
-      copies: fc.integer({ min: 1, max: 7 }),
+      replicaCount: fc.integer({ min: 1, max: 7 }),
       machines: fc.integer({ min: 7, max: 50 }),
       virtualNodes: fc.integer({ min: 1, max: 32 }),
     });
@@ -34,13 +34,13 @@ describe("a placement table", () => {
       const machines = Math.max(parts.machines, later);
       const all = replicaIds(machines);
       const tables = [before, computePlacement(wanted, all, before)];
-      const left = all.slice(machines - Math.max(parts.copies, Math.floor(machines / 2)));
+      const left = all.slice(machines - Math.max(parts.replicaCount, Math.floor(machines / 2)));
       const last = computePlacement(wanted, left, tables[1]);
       expect(last.flat().every((machine) => left.includes(machine))).toBe(true);
       tables.push(last);
       for (const table of tables) {
         expect(table).toHaveLength(parts.count);
-        for (const copies of table) expect(new Set(copies).size).toBe(parts.copies);
+        for (const copies of table) expect(new Set(copies).size).toBe(parts.replicaCount);
       }
       if (parts.placement !== "emptiest") return;
       const load = loads(tables[1] ?? [], machines);
@@ -49,7 +49,7 @@ describe("a placement table", () => {
     fc.assert(property, { numRuns: caseCount(200, 40) });
   });
 
-  const six: PlacementRules = { ...DEFAULT_SHARDS, seed: 1, copies: 3 };
+  const six: PlacementRules = { ...DEFAULT_SHARDS, seed: 1, replicaCount: 3 };
 
   it("moves 2 of 18 replicas to add a seventh machine, against 2.57 for a ring and about 10 for modulo", () => {
     const moves = estimateMovesByStrategy(six, computePlacement(six), replicaIds(6), replicaIds(7));

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, vi } from "vitest";
 import { clientId } from "../../../../src/base/ids.ts";
-import { after, seconds } from "../../../../src/base/units.ts";
+import { addTime, seconds } from "../../../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../../../src/model/protocol/commands.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { leaderlessConfigOf } from "../../../../src/model/protocol/config/effectiveConfig.ts";
@@ -16,7 +16,7 @@ import {
 } from "../../../../src/view/controllers/leaderless/conflictRules.ts";
 import { setReplicationMode } from "../../../../src/view/controllers/replication/replicationMode.ts";
 import { undoRun } from "../../../../src/view/controllers/runLifecycle.ts";
-import { decidesByModel } from "../../../../src/view/narration/leaderless/conflictRuleText.ts";
+import { doesModelRuleDiffer } from "../../../../src/view/narration/leaderless/conflictRuleText.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { createRunInputs } from "../../../../src/view/store/runInputs.ts";
 import { loadBuiltInLesson } from "../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
@@ -66,18 +66,18 @@ describe("the conflict rule after a partition", () => {
     const page = await openAfterHeal();
     const { session } = page;
     const asked = { at: seconds(6), id: "shoe-1" };
-    const before = (await session.ask("conflicts", asked)).shown;
-    expect(before && decidesByModel(before)).toBe(false);
+    const before = (await session.query("conflicts", asked)).selected;
+    expect(before && doesModelRuleDiffer(before)).toBe(false);
     await upgradeEmbeddingModel(page, [clientId(1), clientId(2)], "Ireland");
-    const { shown } = await session.ask("conflicts", asked);
-    expect(shown && decidesByModel(shown)).toBe(true);
-    expect(shown?.texts.map(({ model }) => model)).toEqual([2, 1]);
+    const { selected } = await session.query("conflicts", asked);
+    expect(selected && doesModelRuleDiffer(selected)).toBe(true);
+    expect(selected?.texts.map(({ model }) => model)).toEqual([2, 1]);
   });
 
   it("applies immediately during a partition", async () => {
     const page = await openAfterHeal();
     await page.session.seek(seconds(5));
-    await vi.waitFor(() => expect(page.store.getState().cuts.length).toBeGreaterThan(0));
+    await vi.waitFor(() => expect(page.store.getState().disconnectedLinks.length).toBeGreaterThan(0));
     await setConflictRule(page, "mean");
     const { inputs, at } = await page.session.inputs();
     expect(at).toBeLessThan(seconds(6));
@@ -128,7 +128,7 @@ describe("a run without a conflict", () => {
     await vi.waitFor(() => expect(store.getState().config?.cluster.mode).toBe("leaderless"));
     await writeTwice(page);
     const { at } = await session.inputs();
-    await session.seek(after(at, seconds(3.5)));
+    await session.seek(addTime(at, seconds(3.5)));
     await vi.waitFor(() => expect(store.getState().conflict?.id).toBe("shoe-1"));
     expect(selectStory(store.getState()).sentence).toBe("One shoe has two conflicting versions.");
     await undoRun(page);

@@ -1,6 +1,6 @@
 // A what-if value shows a fully simulated preview run and leaves the real run unchanged.
 import { expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds, toMillis } from "../../../../src/base/units.ts";
 import { buildWhatIfInputs } from "../../../../src/data/scenarios/lessons/whatIfInputs.ts";
@@ -29,7 +29,7 @@ import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { planInline } from "../../../support/inlineServices.ts";
 import { initialLessonProgress, lessonNamed } from "../../../support/lessonStops.ts";
 
-const draggingOf = ({ store }: AppServices) => present(store.getState().whatIf, "a drag");
+const draggingOf = ({ store }: AppServices) => assertDefined(store.getState().whatIf, "a drag");
 const titleOf = (page: AppServices) => describeWhatIfResult(draggingOf(page)).title.replaceAll("\u00a0", " ");
 
 /** Opens a lesson at the answer to its first question, and builds that scene's what-if offer. */
@@ -39,13 +39,13 @@ async function atAnswer(name: string) {
   const { scenes, until: end } = scenario.lesson;
   const index = scenes.findIndex((scene) => scene.ask !== undefined);
   const { at, answer } = (await initialLessonProgress(scenario)).plan[index] ?? {};
-  const ask = present(scenes[index]?.ask, "the question");
-  const drag = present(ask.drag, "the drag");
-  await page.session.open(scenario.inputs, present(answer, "the answer").reveal);
+  const ask = assertDefined(scenes[index]?.ask, "the question");
+  const drag = assertDefined(ask.drag, "the drag");
+  await page.session.open(scenario.inputs, assertDefined(answer, "the answer").reveal);
   await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(answer?.reveal));
   const offer: WhatIfOffer = {
     question: drag,
-    from: present(at, "the stop"),
+    from: assertDefined(at, "the stop"),
     until: drag.until ?? ask.until,
     end,
     inputsOf: (open, choice) => buildWhatIfInputs(open, drag, choice, end),
@@ -81,7 +81,7 @@ it("previews the selected values, then restores the real run with its history", 
   expect(page.store.getState()).toMatchObject({ runHash, feed, lanes });
 
   await page.session.open(offer.inputsOf(scenario.inputs, [1, 0]), shown.virtualNow);
-  expect((await page.session.ask("hashNow")).runHash).toBe(shown.runHash);
+  expect((await page.session.query("hashNow")).runHash).toBe(shown.runHash);
 });
 
 it.each(["one-write", "far-copy", ...(isLongSuite ? ["other-continent", "write-meets-read"] : [])])(
@@ -89,10 +89,10 @@ it.each(["one-write", "far-copy", ...(isLongSuite ? ["other-continent", "write-m
   async (name) => {
     const { page, offer } = await atAnswer(name);
     onTestFinished(startWhatIf(page, offer));
-    await move(page, 0, present(offer.question.numbers[0], "a number").values.length - 1);
-    const span = present(selectPreviewSpan(page.store.getState()), "a span");
-    const waited = extractMessageSequence(await page.session.ask("chronicle", span), span.to)?.waited;
-    expect(titleOf(page)).toContain(`${Math.round(toMillis(present(waited, "a saved write")))} ms`);
+    await move(page, 0, assertDefined(offer.question.numbers[0], "a number").values.length - 1);
+    const span = assertDefined(selectPreviewSpan(page.store.getState()), "a span");
+    const waited = extractMessageSequence(await page.session.query("chronicle", span), span.to)?.clientWait;
+    expect(titleOf(page)).toContain(`${Math.round(toMillis(assertDefined(waited, "a saved write")))} ms`);
   },
 );
 
@@ -123,7 +123,7 @@ it("resets the value when the user changes the real run", async () => {
   onTestFinished(startWhatIf(page, offer));
   await move(page, 0, 2);
   await page.session.command({ kind: "crash", replicaId: replicaId(3) });
-  await vi.waitFor(() => expect(draggingOf(page)).toMatchObject({ chosen: [1], before: undefined }));
+  await vi.waitFor(() => expect(draggingOf(page)).toMatchObject({ chosen: [1], previous: undefined }));
   expect(page.store.getState().config?.cluster.writeQuorum).toBe(2);
 });
 
@@ -163,7 +163,7 @@ it("resets the value when a dialog or a view without preview support opens", asy
     closeDialog();
     await move(page, 0, 2);
     leave();
-    expect(draggingOf(page).before).toBeUndefined();
+    expect(draggingOf(page).previous).toBeUndefined();
     await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
   }
   page.store.getState().chooseWhatIfValue(0, 2);
@@ -176,7 +176,7 @@ it("keeps the preview's messages out of the real run's space-time diagram", asyn
   const whole = async (feed: EventLoader) => {
     await vi.waitFor(() => {
       feed.want(0, offer.end);
-      expect(feed.passage.to).toBe(page.store.getState().travelled.end + 1);
+      expect(feed.passage.to).toBe(page.store.getState().extent.end + 1);
     });
     return feed.passage;
   };
@@ -215,7 +215,7 @@ it.each(SEEDS)(
     await page.session.open({ ...usual, config, commands }, seconds(7));
     await vi.waitFor(() => expect(countLostWrites(page.store.getState()).total).toBeGreaterThan(0));
     const own = countLostWrites(page.store.getState()).total;
-    onTestFinished(startWhatIf(page, present(createQuorumWhatIf(page.store.getState(), cause), "an offer")));
+    onTestFinished(startWhatIf(page, assertDefined(createQuorumWhatIf(page.store.getState(), cause), "an offer")));
     const lost = [];
     for (const place of [2, 1, 0]) {
       await move(page, 0, place);

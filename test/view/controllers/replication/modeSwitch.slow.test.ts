@@ -1,6 +1,6 @@
 // The results by mode across the replays, branches and links that a switch to leaderless mode brings with it.
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { linkFragment, readLink } from "../../../../src/data/link/link.ts";
 import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
@@ -33,7 +33,7 @@ async function seek({ session, store }: HeadlessPage, at: number) {
 async function partitionAndHeal(page: HeadlessPage, at: number, length = 6) {
   await seek(page, at);
   const halves = buildPartitionPresets(page.store.getState()).find(({ name }) => name === "Halves");
-  await dispatchCommand(page, { kind: "partition", groups: sidesToGroups(present(halves, "the preset").sides) });
+  await dispatchCommand(page, { kind: "partition", groups: sidesToGroups(assertDefined(halves, "the preset").sides) });
   await seek(page, at + length);
   await dispatchCommand(page, { kind: "heal" });
   await seek(page, at + length + 4);
@@ -84,7 +84,7 @@ it("keeps every mode's result through undo, branches, a link and a switch back",
   const other = await createHeadlessPage();
   await openRunContent(other, link.content, true);
   await expectResults(other, asynchronous, leaderless, replayed);
-  await switchBranch(other, present(other.store.getState().branches.at(-1), "the leaderless branch"));
+  await switchBranch(other, assertDefined(other.store.getState().branches.at(-1), "the leaderless branch"));
   await expectResults(other, asynchronous, quorum, leaderless);
 });
 

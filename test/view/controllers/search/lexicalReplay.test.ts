@@ -34,7 +34,7 @@ it("replays the user's commands with lexical embeddings, then migrates to semant
   await page.session.open({ modelVersion: MODEL_VERSION, config: firstPageRun(7), commands: [] }, seconds(4));
   await page.session.pause();
   const draft = { kind: "put", id: "my-hat", values: meaning ?? new Float32Array(), payload: own } as const;
-  expect(await tryCommand(page, { kind: "write", client: clientId(1), draft })).toMatchObject({ taken: true });
+  expect(await tryCommand(page, { kind: "write", client: clientId(1), draft })).toMatchObject({ isAccepted: true });
   await replayWithLexicalEmbeddings(page);
   const { inputs, at } = await page.session.inputs();
   expect(at).toBe(seconds(4));
@@ -44,7 +44,7 @@ it("replays the user's commands with lexical embeddings, then migrates to semant
     { inputs: { config: { workload: { embedding: "meaning" } } } },
   ]);
   const changed = await page.session.command({ kind: "reembed", clients: clientIds(3), perSecond: 100 });
-  expect(changed).toMatchObject({ taken: true });
+  expect(changed).toMatchObject({ isAccepted: true });
 });
 
 it("re-embeds searches lexically and drops those without text", () => {

@@ -14,7 +14,7 @@ it.each([
   const page = await createHeadlessPage();
   const { session, store } = page;
   await session.open(createRunInputs(config), seconds(1));
-  await vi.waitFor(() => expect(store.getState()).toMatchObject({ config: { seed: 7 }, playing: false }));
+  await vi.waitFor(() => expect(store.getState()).toMatchObject({ config: { seed: 7 }, isPlaying: false }));
   const play = vi.spyOn(session, "play");
   const vector = new Float32Array(datasetByName(config.workload.dataset).dimension).fill(1);
   page.store.getState().chooseQuery({ ...store.getState().query, vector });

@@ -101,15 +101,15 @@ it("keeps a presented run playing when no further event is found", async () => {
   const page = await createHeadlessPage();
   const seek = vi.spyOn(page.session, "seekNext").mockResolvedValue("nothing");
   const play = vi.spyOn(page.session, "play");
-  page.store.patchState({ playing: true });
+  page.store.patchState({ isPlaying: true });
   await runToNextEvent(page, "turn");
   expect(play).not.toHaveBeenCalled();
-  page.store.patchState({ playing: true, isPresenting: true });
+  page.store.patchState({ isPlaying: true, isPresenting: true });
   await runToNextEvent(page, "turn");
   expect(play).toHaveBeenCalledOnce();
   // An event that a scenario has planned for later is still found.
-  const { travelled } = page.store.getState();
-  page.store.patchState({ isPresenting: true, travelled: { ...travelled, scriptEnd: seconds(3_000) } });
+  const { extent } = page.store.getState();
+  page.store.patchState({ isPresenting: true, extent: { ...extent, scriptEnd: seconds(3_000) } });
   await runToNextEvent(page, "turn");
   const [whole = 0, short = 0, planned = 0] = seek.mock.calls.map(([, until]) => until);
   expect(short).toBeLessThan(whole);

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -19,12 +19,12 @@ it("skips to just after a failover, with the hash of an uninterrupted run, and c
   const config = { ...inputs.config, cluster: { ...inputs.config.cluster, controller } };
   const command = { kind: "crash", replicaId: replicaId(1) } as const;
   await page.session.open({ ...inputs, config, commands: [{ at: seconds(1), command }] }, seconds(2));
-  const countdown = await vi.waitFor(() => present(findNextCountdown(page.store.getState()), "a countdown"));
+  const countdown = await vi.waitFor(() => assertDefined(findNextCountdown(page.store.getState()), "a countdown"));
   const before = await page.session.pull();
 
   await skipCountdown(page, countdown);
   const skipped = await page.session.pull();
-  expect(skipped).toMatchObject({ playing: false, controller: { assignment: { term: 2 } } });
+  expect(skipped).toMatchObject({ isPlaying: false, controller: { assignment: { term: 2 } } });
   expect(skipped.virtualNow - countdown.endsAt).toBeLessThan(seconds(0.5));
   const played = withMonitor(new InlineRun(config, datasetByName(config.workload.dataset)));
   played.runUntil(seconds(1));

@@ -1,6 +1,6 @@
 // Checks the controller's part in chronicles and in the diagrams that are drawn from them.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { CONTROLLER, nameOf } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { labelDecisions } from "../../../../src/view/layout/controller/decisionLabels.ts";
@@ -22,7 +22,7 @@ const inputs = controllerInputs([
   { at: "3.5s", do: "crash", replica: "r1" },
 ]);
 const chronicle = chronicleOf(inputs);
-const steps = chronicle.events.filter(({ who }) => who === CONTROLLER);
+const steps = chronicle.events.filter(({ actor }) => actor === CONTROLLER);
 
 it("ties every message of the controller to one of its events, or to its crash", () => {
   const { events, messages } = chronicle;
@@ -30,12 +30,12 @@ it("ties every message of the controller to one of its events, or to its crash",
   expect(new Set(events.map(({ id }) => id)).size).toBe(events.length);
   expect(messages.filter(({ from, sentIn }) => from === CONTROLLER && !ids.has(sentIn))).toEqual([]);
   const pings = messages.filter(({ to, arrivesAt }) => to === CONTROLLER && arrivesAt < chronicle.to);
-  expect(pings.filter(({ arrivedIn, lost }) => !ids.has(arrivedIn ?? lost?.by))).toEqual([]);
+  expect(pings.filter(({ arrivedIn, lost }) => !ids.has(arrivedIn ?? lost?.causedBy))).toEqual([]);
   expect(new Set(pings.flatMap(({ lost }) => lost?.reason ?? []))).toEqual(new Set(["down"]));
 });
 
 it("attributes no message to another sender's event, not even a killed replica's refusal", () => {
-  const senders = new Map(chronicle.events.map(({ id, who }) => [id, who]));
+  const senders = new Map(chronicle.events.map(({ id, actor }) => [id, actor]));
   expect(chronicle.messages.filter(({ from, sentIn = 0 }) => senders.get(sentIn) !== from)).toEqual([]);
 });
 
@@ -46,8 +46,8 @@ it("lists and labels decisions, but not routine pings", () => {
 
 it("draws the controller's outages, in whatever order the parts of the run are loaded", () => {
   const outline = (segment: RunSegment) =>
-    buildLifelineIntervals(segment).flatMap(({ who, from, state }) =>
-      who === CONTROLLER ? `${from / 1e6} ${state}` : [],
+    buildLifelineIntervals(segment).flatMap(({ address, from, state }) =>
+      address === CONTROLLER ? `${from / 1e6} ${state}` : [],
     );
   const late = extendSegment(EMPTY_SEGMENT, { runId: 0, branch: 0, ...chronicleOf(inputs, seconds(5), seconds(1.5)) });
   const whole = extendSegment(late, { runId: 0, branch: 0, ...chronicleOf(inputs, seconds(1.5)) });
@@ -63,8 +63,8 @@ it("gives the controller a vector clock in the ShiViz log", () => {
 });
 
 it("shows an appointment in a lesson's message diagram, and a write without pings", () => {
-  const { arrows } = present(extractMessageSequence(chronicle), "a sequence");
+  const { arrows } = assertDefined(extractMessageSequence(chronicle), "a sequence");
   expect(arrows.map(({ to, label }) => `${nameOf(to)}: ${label}`)).toEqual(["controller: ping", "r2: appoints r2"]);
-  const write = present(extractMessageSequence(chronicleOf(inputs, seconds(1))), "a sequence");
+  const write = assertDefined(extractMessageSequence(chronicleOf(inputs, seconds(1))), "a sequence");
   expect(write.arrows.filter(({ from, to }) => from === CONTROLLER || to === CONTROLLER)).toEqual([]);
 });

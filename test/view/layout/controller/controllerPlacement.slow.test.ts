@@ -1,7 +1,7 @@
 // Tests the layout of a cluster with a controller: its box, links, in-sync set, countdowns and partitions.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { CONTROLLER, replicaIds } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
 import { placeController } from "../../../../src/view/layout/controller/controllerPlacement.ts";
@@ -78,7 +78,7 @@ describe("a stage with a controller", () => {
             { kind: "silence", replicaId: r1 },
           ],
         });
-        expect(layout.wall?.lines.length, `${input.groups}`).toBeGreaterThan(0);
+        expect(layout.partitionBoundary?.lines.length, `${input.groups}`).toBeGreaterThan(0);
         expect(findWrongPartitionCrossings(layout, input)).toEqual([]);
         expect(layout.countdowns).toHaveLength(2);
         expect(layout.replicas).toEqual(replicas);
@@ -87,7 +87,7 @@ describe("a stage with a controller", () => {
 
     it("labels a set of one beside its member, not between the two replicas", () => {
       const { inSync, replicas } = computeFullLayout(size, { ...buildInput(size, 2), inSync: [r1] });
-      const label = centreOf(present(inSync?.labels[0], "a label"));
+      const label = centreOf(assertDefined(inSync?.labels[0], "a label"));
       const [member = 0, other = 0] = replicas.map((replica) => distance(label, replica));
       expect(other).toBeGreaterThan(2 * member);
     });
@@ -98,10 +98,10 @@ describe("a stage with a controller", () => {
     ];
     it.each<[string, Partial<StageInput>]>([
       ["regions", { regions }],
-      ["a map of regions", { regions, gaps: [{ between: [0, 1], roundTrip: millis(90) }] }],
-      ["learners", { outside: [r4, r5].map((replicaId) => ({ replicaId, isSpent: false })), feeder: r1 }],
-      ["reserved places", { reserved: { initial: 3, total: 5, announced: [r4] } }],
-      ["a distant replica", { far: [{ replicaId: r3, distance: millis(80), step: 3 }] }],
+      ["a map of regions", { regions, regionRoundTrips: [{ between: [0, 1], roundTrip: millis(90) }] }],
+      ["learners", { nonVoters: [r4, r5].map((replicaId) => ({ replicaId, isRetired: false })), catchUpSource: r1 }],
+      ["reserved places", { reservedPlaces: { initialCount: 3, total: 5, announcedReplicas: [r4] } }],
+      ["a distant replica", { distantReplicas: [{ replicaId: r3, extraLatency: millis(80), step: 3 }] }],
       ["many clients", { clients: buildLayoutInput(3, 20).clients }],
     ])("has no overlaps with %s", (_, parts) => {
       const layout = computeFullLayout(size, { ...buildInput(size, 3), ...parts, groups: [[CONTROLLER]] });
@@ -113,17 +113,17 @@ describe("a stage with a controller", () => {
   it("draws a distant replica further from its neighbour", () => {
     const { replicas } = computeFullLayout(LAPTOP, {
       ...buildInput(LAPTOP, 3),
-      far: [{ replicaId: r3, distance: millis(80), step: 3 }],
+      distantReplicas: [{ replicaId: r3, extraLatency: millis(80), step: 3 }],
     });
-    const [near = 0, , far = 0] = replicas.map((replica) => distance(replica, present(replicas[1], "r2")));
+    const [near = 0, , far = 0] = replicas.map((replica) => distance(replica, assertDefined(replicas[1], "r2")));
     expect(far).toBeGreaterThan(1.2 * near);
   });
 
   it("isolates the controller with a line drawn below it", () => {
     const layout = computeFullLayout(LAPTOP, buildInput(LAPTOP, 2));
-    const y = present(layout.controller, "the controller").reservedHeight;
+    const y = assertDefined(layout.controller, "the controller").reservedHeight;
     const cut = partitionAlongLine(layout, { x: 0, y }, { x: 100, y });
     expect(cut?.groups).toEqual([[r1, r2, c1, c2, c3], [CONTROLLER]]);
-    expect(cut?.crossed.size).toBe(2);
+    expect(cut?.crossedLinkKeys.size).toBe(2);
   });
 });

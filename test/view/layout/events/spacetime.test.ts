@@ -1,6 +1,6 @@
 // Tests the space-time diagram's time scale, lifelines, arrows and segment merging, and its ShiViz export.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -46,12 +46,12 @@ const passage = chronicle(0, seconds(6));
 
 describe("the scale of the diagram", () => {
   it.each(["true", "even"] as const)("is increasing and invertible: %s", (spacing) => {
-    const { placeOf, instantOf } = timeScale(passage, spacing);
+    const { positionOf, timeOf } = timeScale(passage, spacing);
     let last = Number.NEGATIVE_INFINITY;
     for (let at = 0; at < seconds(8); at += 7_777) {
-      const place = placeOf(at);
+      const place = positionOf(at);
       expect(place).toBeGreaterThan(last);
-      expect(instantOf(place)).toBeCloseTo(at, 3);
+      expect(timeOf(place)).toBeCloseTo(at, 3);
       last = place;
     }
   });
@@ -60,9 +60,9 @@ describe("the scale of the diagram", () => {
     const later = chronicle(seconds(4), seconds(6));
     const [whole, part] = [timeScale(passage, "even"), timeScale(later, "even")];
     const [first, second] = later.events.filter(({ id }) => id > 0).slice(40);
-    const [a, b] = [present(first, "an event"), present(second, "the next")];
-    expect(part.placeOf(a.at)).toBeCloseTo(whole.placeOf(a.at), 6);
-    expect(part.placeOf(b.at) - part.placeOf(a.at)).toBeCloseTo((b.id - a.id) * 4, 6);
+    const [a, b] = [assertDefined(first, "an event"), assertDefined(second, "the next")];
+    expect(part.positionOf(a.at)).toBeCloseTo(whole.positionOf(a.at), 6);
+    expect(part.positionOf(b.at) - part.positionOf(a.at)).toBeCloseTo((b.id - a.id) * 4, 6);
   });
 });
 
@@ -76,15 +76,15 @@ describe("lifelines", () => {
   it("have no gaps, and start a new interval at each crash, pause or term", () => {
     const stretches = buildLifelineIntervals(passage);
     for (const who of [r1, r2, replicaId(3)]) {
-      const line = stretches.filter((stretch) => stretch.who === who).sort((a, b) => a.from - b.from);
+      const line = stretches.filter((stretch) => stretch.address === who).sort((a, b) => a.from - b.from);
       expect(line[0]?.from).toBe(0);
       expect(line.at(-1)?.to).toBe(seconds(6));
       expect(line.every(({ from }, at) => at === 0 || from === line[at - 1]?.to)).toBe(true);
     }
     const down = stretches.filter(({ state }) => state === "down");
-    expect(down).toMatchObject([{ who: r1, from: seconds(3), to: seconds(5) }]);
+    expect(down).toMatchObject([{ address: r1, from: seconds(3), to: seconds(5) }]);
     const paused = stretches.filter(({ state }) => state === "paused");
-    expect(paused[0]).toMatchObject({ who: r2, from: seconds(2) });
+    expect(paused[0]).toMatchObject({ address: r2, from: seconds(2) });
     expect(paused.at(-1)?.to).toBe(millis(2_400));
     expect(stretches.filter(({ role }) => role === "leader").length).toBeGreaterThan(0);
   });
@@ -92,11 +92,11 @@ describe("lifelines", () => {
 
 describe("arrows", () => {
   const arrows = buildMessageArrows(passage);
-  const longest = maxTravelTime(arrows);
+  const longestTravel = maxTravelTime(arrows);
 
   it("are selected exactly when they overlap the time range", () => {
     const [from, to] = [millis(2_950), millis(3_050)];
-    const found = arrowsWithin(arrows, longest, from, to);
+    const found = arrowsWithin(arrows, longestTravel, from, to);
     expect(found).toEqual(arrows.filter(({ sentAt, arrivesAt }) => sentAt <= to && arrivesAt >= from));
     expect(found.length).toBeGreaterThan(5);
   });
@@ -104,45 +104,45 @@ describe("arrows", () => {
   it("break off where the message was lost", () => {
     const broken = arrows.filter(({ message }) => message.lost !== undefined);
     expect(broken.length).toBeGreaterThan(0);
-    expect(broken.every(({ reach }) => reach < 1 && reach > 0)).toBe(true);
-    expect(arrows.filter(({ reach }) => reach < 1)).toEqual(broken);
+    expect(broken.every(({ drawnFraction }) => drawnFraction < 1 && drawnFraction > 0)).toBe(true);
+    expect(arrows.filter(({ drawnFraction }) => drawnFraction < 1)).toEqual(broken);
   });
 
   it.each(["right", "down"] as const)("can be hit-tested, like events, with time running %s", (direction) => {
     const scale = timeScale(passage, "true");
     const lines = layoutLifelines(3, 3, 600);
-    const zoomed = { pixels: 2, offset: -scale.placeOf(millis(2_800)) * 2 };
+    const zoom = { pixels: 2, offset: -scale.positionOf(millis(2_800)) * 2 };
     const parts = {
       scale,
-      zoomed,
+      zoom,
       direction,
       length: 1_000,
       lines,
       arrows,
-      longest,
-      stretches: buildLifelineIntervals(passage),
+      longestTravel,
+      intervals: buildLifelineIntervals(passage),
     };
     const plan = layoutSpacetime({ ...parts, events: passage.events });
     expect(plan.from).toBeCloseTo(millis(2_800), 3);
     expect(plan.to).toBeCloseTo(millis(3_300), 3);
-    const crash = present(
+    const crash = assertDefined(
       plan.events.find(({ event }) => event.id < 0),
       "the crash",
     );
-    expect(hitTestDiagram(plan, crash.at)).toMatchObject({ kind: "event", event: { id: crash.event.id } });
-    const across = direction === "right" ? crash.at.y : crash.at.x;
+    expect(hitTestDiagram(plan, crash.point)).toMatchObject({ kind: "event", event: { id: crash.event.id } });
+    const across = direction === "right" ? crash.point.y : crash.point.x;
     expect(across).toBe(lines.get(r1));
     // A message lost halfway from r1 to r3 must not appear to end at r2's lifeline.
     const r3 = replicaId(3);
     const way = arrows.find(({ message: { from, to } }) => from === r1 && to === r3);
-    const lost = { ...present(way, "a message"), reach: 0.5 };
-    const everywhere = { pixels: 2, offset: -scale.placeOf(lost.sentAt) * 2 };
-    const [broken] = layoutSpacetime({ ...parts, zoomed: everywhere, arrows: [lost], events: [] }).arrows;
+    const lost = { ...assertDefined(way, "a message"), drawnFraction: 0.5 };
+    const everywhere = { pixels: 2, offset: -scale.positionOf(lost.sentAt) * 2 };
+    const [broken] = layoutSpacetime({ ...parts, zoom: everywhere, arrows: [lost], events: [] }).arrows;
     const ends = direction === "right" ? broken?.to.y : broken?.to.x;
     const gaps = [...lines.values()].map((line) => Math.abs(line - (ends ?? line)));
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(9.9);
     const alone = { ...plan, events: [] };
-    const one = present(plan.arrows[3], "an arrow");
+    const one = assertDefined(plan.arrows[3], "an arrow");
     const middle = { x: (one.from.x + one.to.x) / 2, y: (one.from.y + one.to.y) / 2 };
     const pointed = hitTestDiagram({ ...alone, arrows: [one] }, middle);
     expect(pointed).toMatchObject({ kind: "message", arrow: { message: { id: one.arrow.message.id } } });
@@ -176,7 +176,7 @@ describe("run segments", () => {
     const kept = extendSegment(extendSegment(EMPTY_SEGMENT, long), chronicle(seconds(2), seconds(6)));
     expect(kept.events).toHaveLength(MAX_SEGMENT_EVENTS);
     expect(kept.to).toBe(seconds(6));
-    expect(kept.beginning).toHaveLength(3);
+    expect(kept.initialStates).toHaveLength(3);
   });
 
   it("keep the same lifelines after trimming past any command, whether or not it took effect", () => {
@@ -189,7 +189,7 @@ describe("run segments", () => {
       { at: millis(1_900), command: { kind: "restart", replicaId: r2 } },
     ] as const;
     const early = chronicle(0, seconds(2), { ...inputs, commands });
-    const quiet = { ...present(early.events.at(-1), "an event"), who: undefined, at: seconds(2) };
+    const quiet = { ...assertDefined(early.events.at(-1), "an event"), actor: undefined, at: seconds(2) };
     const given = early.events.flatMap(({ trigger }, at) => (trigger.kind === "command" ? [at] : []));
     expect(given).toHaveLength(commands.length);
     for (const place of given) {
@@ -199,7 +199,7 @@ describe("run segments", () => {
       expect(kept.from).toBe(early.events[place + 1]?.at);
       const whole = buildLifelineIntervals({ ...early, to: late.to }).filter(({ to }) => to > kept.from);
       const inOrder = (stretches: readonly LifelineInterval[]) =>
-        stretches.toSorted((a, b) => a.who - b.who || a.from - b.from);
+        stretches.toSorted((a, b) => a.address - b.address || a.from - b.from);
       const cut = whole.map((stretch) => ({ ...stretch, from: Math.max(stretch.from, kept.from) }));
       expect(inOrder(buildLifelineIntervals(kept))).toEqual(inOrder(cut));
     }
@@ -217,7 +217,7 @@ describe("the log for ShiViz, in parts", () => {
       for (let from = 0; ; ) {
         const part = recordChronicle(timeline, { from: micros(from), to: passage.to, limit });
         log += writer.next(part.events, part.messages);
-        if (!part.isCut) break;
+        if (!part.isTruncated) break;
         from = part.to;
       }
       expect(log).toBe(whole);
@@ -243,15 +243,18 @@ describe("the log for ShiViz", () => {
     const clocks = new Map<number, Record<string, number>>();
     const own = new Map<string, number>();
     for (const [at, { groups }] of found.entries()) {
-      const host = present(groups?.host, "a host");
-      const clock: Record<string, number> = JSON.parse(present(groups?.clock, "a clock"));
+      const host = assertDefined(groups?.host, "a host");
+      const clock: Record<string, number> = JSON.parse(assertDefined(groups?.clock, "a clock"));
       expect(clock[host]).toBe((own.get(host) ?? 0) + 1);
       own.set(host, clock[host] ?? 0);
-      clocks.set(present(passage.events[at], "its event").id, clock);
+      clocks.set(assertDefined(passage.events[at], "its event").id, clock);
     }
     for (const { sentIn, arrivedIn } of passage.messages) {
       if (sentIn === undefined || arrivedIn === undefined) continue;
-      const [sent, arrived] = [present(clocks.get(sentIn), "a send"), present(clocks.get(arrivedIn), "an arrival")];
+      const [sent, arrived] = [
+        assertDefined(clocks.get(sentIn), "a send"),
+        assertDefined(clocks.get(arrivedIn), "an arrival"),
+      ];
       expect(Object.entries(sent).every(([host, count]) => (arrived[host] ?? 0) >= count)).toBe(true);
     }
   });

@@ -1,6 +1,6 @@
 // Tests that a partition line crosses every blocked link, touches nothing else and moves no replica.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream } from "../../../../src/base/rng.ts";
 import { millis } from "../../../../src/base/units.ts";
@@ -26,7 +26,7 @@ const DESK = { width: 998, height: 754 };
 const sidesOf = (...sides: readonly (readonly number[])[]) => sides.map((side) => side.map(replicaId));
 
 function placesOf({ replicas, clients }: StageLayout) {
-  return [replicas.map(({ x, y, card }) => [x, y, card]), clients.map(({ pill }) => pill)];
+  return [replicas.map(({ x, y, card }) => [x, y, card]), clients.map(({ clientBox }) => clientBox)];
 }
 
 it.each([2, 3, 4, 5, 6, 7, 8, 9])(
@@ -48,7 +48,7 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])(
         const found = [...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)];
         // Two replicas in a row get a short mark across their only link.
         const isRow = count === 2 && whole.replicas[0]?.y === whole.replicas[1]?.y;
-        if (layout.wall?.lines.length === 0 && !isRow) found.push("short walls");
+        if (layout.partitionBoundary?.lines.length === 0 && !isRow) found.push("short walls");
         faults.push(...found.map((fault) => `${stage.width}x${stage.height}, ${scope}, ${side} alone: ${fault}`));
       }
     }
@@ -59,11 +59,11 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])(
 it("the partition tag avoids the clients' status icons", () => {
   const cast = buildLayoutInput(3, 3, "plain");
   for (const side of listRingPartitions(3)) {
-    const { tag, clients } = computeFullLayout({ width: 600, height: 593 }, withPartition(cast, [side]));
-    const signs = clients.map(({ pill: { x, y, width }, align }) =>
+    const { partitionLabel, clients } = computeFullLayout({ width: 600, height: 593 }, withPartition(cast, [side]));
+    const signs = clients.map(({ clientBox: { x, y, width }, align }) =>
       boxCentredAt({ x: align === "end" ? x - 1 : x + width + 1, y: y - 1 }, { width: 18, height: 18 }),
     );
-    expect(signs.filter((sign) => overlapArea(sign, present(tag, "a tag")) > 0)).toEqual([]);
+    expect(signs.filter((sign) => overlapArea(sign, assertDefined(partitionLabel, "a tag")) > 0)).toEqual([]);
   }
 });
 
@@ -80,7 +80,7 @@ describe("more than two sides", () => {
   it("are separated by lines that meet", () => {
     const cast = withPartition(buildLayoutInput(5), sidesOf([1, 2], [3], [4, 5]));
     const layout = computeFullLayout(DESK, cast);
-    const ends = present(layout.wall, "a wall").lines.flatMap((line) =>
+    const ends = assertDefined(layout.partitionBoundary, "a wall").lines.flatMap((line) =>
       [line[0], line.at(-1)].map((end) => `${end?.x} ${end?.y}`),
     );
     expect([ends.length, new Set(ends).size]).toEqual([6, 4]);
@@ -100,14 +100,17 @@ describe("more than two sides", () => {
 
   it("include an implicit group of unlisted replicas", () => {
     const layout = computeFullLayout(DESK, { ...buildLayoutInput(3, 0), groups: sidesOf([2]) });
-    expect(layout.links.map(({ path }) => path.wallAt !== undefined)).toEqual([true, false, true]);
+    expect(layout.links.map(({ path }) => path.partitionFraction !== undefined)).toEqual([true, false, true]);
   });
 });
 
 it("interleaved groups get a short mark on every blocked link", () => {
-  const { wall, tag } = computeFullLayout(DESK, { ...buildLayoutInput(5, 0), groups: sidesOf([1, 3], [2, 4, 5]) });
-  expect([wall?.lines.length, wall?.marks.length]).toEqual([0, 6]);
-  expect(tag).toBeDefined();
+  const { partitionBoundary, partitionLabel } = computeFullLayout(DESK, {
+    ...buildLayoutInput(5, 0),
+    groups: sidesOf([1, 3], [2, 4, 5]),
+  });
+  expect([partitionBoundary?.lines.length, partitionBoundary?.marks.length]).toEqual([0, 6]);
+  expect(partitionLabel).toBeDefined();
 });
 
 describe("a client that a partition separates from its home", () => {
@@ -119,10 +122,10 @@ describe("a client that a partition separates from its home", () => {
         const cut = { ...cast, groups: [[alone]] };
         const layout = computeFullLayout(DESK, cut);
         expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)]).toEqual([]);
-        expect(layout.clients.filter(({ anchor }) => anchor === alone)).toEqual([]);
-        const staying = (_: unknown, at: number) => whole.clients[at]?.anchor !== alone;
-        expect(layout.clients.filter(staying).map(({ pill }) => pill)).toEqual(
-          whole.clients.filter(staying).map(({ pill }) => pill),
+        expect(layout.clients.filter(({ anchorReplica }) => anchorReplica === alone)).toEqual([]);
+        const staying = (_: unknown, at: number) => whole.clients[at]?.anchorReplica !== alone;
+        expect(layout.clients.filter(staying).map(({ clientBox }) => clientBox)).toEqual(
+          whole.clients.filter(staying).map(({ clientBox }) => clientBox),
         );
       }
     }
@@ -131,7 +134,8 @@ describe("a client that a partition separates from its home", () => {
   it("gets a partition tag even in a column, where its link is hidden", () => {
     const cast = buildLayoutInput(3, 12);
     expect(
-      computeFullLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] }).tag,
+      computeFullLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] })
+        .partitionLabel,
     ).toBeDefined();
   });
 
@@ -141,23 +145,28 @@ describe("a client that a partition separates from its home", () => {
     [replicaId(4), 4],
   ])("is linked to the replica that it asks, or else reaches next (fallback %s)", (fallback, asked) => {
     const c1 = clientId(1);
-    const clients = [{ clientId: c1, home: replicaId(1), fallback }];
+    const clients = [{ clientId: c1, homeReplica: replicaId(1), fallback }];
     const { links } = computeFullLayout(DESK, { ...buildLayoutInput(5, 1), clients, groups: sidesOf([1, 2]) });
     expect(links.filter(({ from }) => from === c1).map(({ to }) => to)).toEqual([asked]);
   });
 
   it("stays put, with a mark on its link, if no replica is on its side", () => {
-    const { wall, clients } = computeFullLayout(DESK, { ...buildLayoutInput(3, 1), groups: [replicaIds(3)] });
-    expect([clients[0]?.anchor, wall?.lines.length, wall?.marks.length]).toEqual([1, 0, 1]);
+    const { partitionBoundary, clients } = computeFullLayout(DESK, {
+      ...buildLayoutInput(3, 1),
+      groups: [replicaIds(3)],
+    });
+    expect([clients[0]?.anchorReplica, partitionBoundary?.lines.length, partitionBoundary?.marks.length]).toEqual([
+      1, 0, 1,
+    ]);
   });
 });
 
 it("link labels avoid the partition tag", () => {
   for (const count of [2, 3, 5, 7]) {
     for (const alone of replicaIds(count)) {
-      const { links, tag } = computeFullLayout(DESK, withPartition(buildLayoutInput(count), [[alone]]));
-      for (const { labelAt } of links.filter(({ hasRateRoom }) => hasRateRoom))
-        expect(overlapArea(labelBox(labelAt), present(tag, "a tag"))).toBe(0);
+      const { links, partitionLabel } = computeFullLayout(DESK, withPartition(buildLayoutInput(count), [[alone]]));
+      for (const { labelCentre } of links.filter(({ hasRoomForRate }) => hasRoomForRate))
+        expect(overlapArea(labelBox(labelCentre), assertDefined(partitionLabel, "a tag"))).toBe(0);
     }
   }
 });
@@ -178,7 +187,7 @@ function spreadOverRegions(count: number, regionCount: number) {
   return {
     ...buildLayoutInput(count, 3, "plain"),
     regions,
-    gaps: GAPS.filter(({ between }) => between[1] < regionCount),
+    regionRoundTrips: GAPS.filter(({ between }) => between[1] < regionCount),
   };
 }
 
@@ -201,12 +210,13 @@ function anyCast(rng: ReturnType<typeof rngStream>, count: number): StageInput {
 it.each([1, 2, 3, 5, 7, 9])("has no overlaps with %i replicas, for random regions and partitions", (count) => {
   const rng = rngStream(count, 1);
   for (let round = 0; round < caseCount(100, 1); round += 1) {
-    const stage = present(TEST_STAGE_SIZES[nextBelow(rng, TEST_STAGE_SIZES.length)], "a stage");
+    const stage = assertDefined(TEST_STAGE_SIZES[nextBelow(rng, TEST_STAGE_SIZES.length)], "a stage");
     const cast = anyCast(rng, count);
     const layout = computeFullLayout(stage, cast);
     const parts = layout.links.filter(
       ({ from, to, path }) =>
-        path.wallAt !== undefined && partitionGroupIndex(cast.groups, from) === partitionGroupIndex(cast.groups, to),
+        path.partitionFraction !== undefined &&
+        partitionGroupIndex(cast.groups, from) === partitionGroupIndex(cast.groups, to),
     );
     expect([...findLayoutOverlaps(layout), ...parts], JSON.stringify([stage, cast])).toEqual([]);
   }

@@ -6,8 +6,8 @@ import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.
 import { c1, c2, r1, r2, r3, r4, r5 } from "../../../support/frames.ts";
 
 const clients = [
-  { clientId: c1, home: r1 },
-  { clientId: c2, home: r2 },
+  { clientId: c1, homeReplica: r1 },
+  { clientId: c2, homeReplica: r2 },
 ];
 const layout = computeFullLayout({ width: 1124, height: 696 }, { ring: replicaIds(5), clients, groups: [] });
 
@@ -18,7 +18,7 @@ describe("a line across the stage", () => {
       [r1, c1],
       [r2, r3, r4, r5, c2],
     ]);
-    expect(cut?.words).toBe("r1 c1  |  r2 r3 r4 r5 c2");
+    expect(cut?.groupsText).toBe("r1 c1  |  r2 r3 r4 r5 c2");
     expect(partitionAlongLine(layout, { x: 1124, y: 215 }, { x: 0, y: 215 })?.groups).toEqual(cut?.groups);
   });
 
@@ -28,9 +28,9 @@ describe("a line across the stage", () => {
 
   it("reports the links that it would block", () => {
     const cut = partitionAlongLine(layout, { x: 562, y: 0 }, { x: 563, y: 696 });
-    expect([...(cut?.crossed ?? [])]).toContain("2-5");
-    expect([...(cut?.crossed ?? [])]).toContain("3-4");
-    expect([...(cut?.crossed ?? [])]).not.toContain("2-3");
+    expect([...(cut?.crossedLinkKeys ?? [])]).toContain("2-5");
+    expect([...(cut?.crossedLinkKeys ?? [])]).toContain("3-4");
+    expect([...(cut?.crossedLinkKeys ?? [])]).not.toContain("2-3");
   });
 
   it("does nothing while all replicas are on one side", () => {
@@ -40,7 +40,7 @@ describe("a line across the stage", () => {
 
 it("a client that is not drawn stays on its replica's side", () => {
   const [one, two, drawn, undrawn] = [replicaId(1), replicaId(2), clientId(1), clientId(2)];
-  const clients = [drawn, undrawn].map((id) => ({ clientId: id, home: two }));
+  const clients = [drawn, undrawn].map((id) => ({ clientId: id, homeReplica: two }));
   expect(withUndrawnClients([[one, drawn], [two]], clients)).toEqual([
     [one, drawn],
     [two, undrawn],

@@ -1,6 +1,6 @@
 // Tests that the followed item's labels fit on the stage, including the labels of messages that have only just left.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { listFollowingVariants } from "../../../../src/view/layout/following/followingVariants.ts";
 import { findLabelTrack, placeOnTrack } from "../../../../src/view/layout/following/messageLabelPlacement.ts";
@@ -21,16 +21,19 @@ it.each([
   [5, PHONE],
 ])("fits %i replicas, their clients and a broadcast in %o", (count, size) => {
   for (const hasLeader of [true, false]) {
-    const forms = listFollowingVariants("plain", hasLeader);
-    const layout = computeFullLayout(size, { ...buildLayoutInput(count, 3, "plain"), forms });
+    const variants = listFollowingVariants("plain", hasLeader);
+    const layout = computeFullLayout(size, { ...buildLayoutInput(count, 3, "plain"), variants });
     expect(findLayoutOverlaps(layout)).toEqual([]);
     expect(layout.clients.filter(({ label, clientId }) => label ?? layout.spareLabels?.get(clientId))).toHaveLength(3);
     for (const progress of [0, 0.5, 1]) {
       const placed: Box[] = [];
       for (const receiver of layout.replicas.slice(1)) {
-        const path = present(layout.pathBetween(replicaId(1), receiver.replicaId), "a link");
-        const box = present(placeOnTrack(findLabelTrack(path, LABEL, 1, layout.taken), progress, placed), "a place");
-        expect(isBoxFree(box, layout.taken)).toBe(true);
+        const path = assertDefined(layout.pathBetween(replicaId(1), receiver.replicaId), "a link");
+        const box = assertDefined(
+          placeOnTrack(findLabelTrack(path, LABEL, 1, layout.obstacles), progress, placed),
+          "a place",
+        );
+        expect(isBoxFree(box, layout.obstacles)).toBe(true);
         expect(placed.filter((other) => overlapArea(box, other) > 0)).toEqual([]);
         placed.push(box);
       }
@@ -41,12 +44,12 @@ it.each([
 it("moves a label steadily towards its receiver", () => {
   const layout = computeFullLayout(DESK, {
     ...buildLayoutInput(3, 3, "plain"),
-    forms: listFollowingVariants("plain", true),
+    variants: listFollowingVariants("plain", true),
   });
-  const path = present(layout.pathBetween(replicaId(1), replicaId(2)), "a link");
-  const track = findLabelTrack(path, LABEL, 1, layout.taken);
+  const path = assertDefined(layout.pathBetween(replicaId(1), replicaId(2)), "a link");
+  const track = findLabelTrack(path, LABEL, 1, layout.obstacles);
   const measureRest = (progress: number): number =>
-    distance(centreOf(present(placeOnTrack(track, progress, []), "a place")), path.b);
+    distance(centreOf(assertDefined(placeOnTrack(track, progress, []), "a place")), path.b);
   for (const progress of [0, 0.25, 0.5, 0.75])
     expect(measureRest(progress + 0.25)).toBeLessThan(measureRest(progress) - 10);
 });

@@ -11,7 +11,7 @@ import {
   applyDots,
   arrangeDots,
   centreDots,
-  isOffBar,
+  isDotOutsideBar,
   isUnexplained,
   stepDot,
 } from "../../../../src/view/layout/guarantees/historyDots.ts";
@@ -75,7 +75,7 @@ function* listValidSequences(rest: readonly ItemOperation[], held: number | unde
 function expectAccepted(operations: readonly ItemOperation[], initial: number, sequence: readonly number[]) {
   const dots = arrangeDots(layOutHistory(operations).bars, sequence);
   const misplaced = dots.filter((dot) =>
-    isOffBar(dot) ? dot.bar.operation.endedAt !== undefined : dot.x <= dot.bar.left,
+    isDotOutsideBar(dot) ? dot.bar.operation.endedAt !== undefined : dot.x <= dot.bar.left,
   );
   const steps = applyDots(dots, initial);
   expect([misplaced, steps.filter(isUnexplained), steps.map(({ bar }) => bar.operation.id)]).toEqual([

@@ -1,6 +1,6 @@
 // Tests the placement of learners and removed replicas outside the ring.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { micros } from "../../../../src/base/units.ts";
 import { convexHull, isInPolygon, segmentIntersectsBox } from "../../../../src/view/layout/geometry.ts";
@@ -15,10 +15,10 @@ const LARGE = { width: 1124, height: 600 };
 
 const joined = (cast: StageInput): StageInput => ({
   ...cast,
-  outside: [{ replicaId: r12, isSpent: false }],
-  feeder: r1,
+  nonVoters: [{ replicaId: r12, isRetired: false }],
+  catchUpSource: r1,
 });
-const ringOf = ({ replicas }: StageLayout) => replicas.filter(({ own }) => own === undefined);
+const ringOf = ({ replicas }: StageLayout) => replicas.filter(({ ownSizes }) => ownSizes === undefined);
 const placesOf = (layout: StageLayout) => [
   ringOf(layout).map(({ x, y, card }) => [x, y, card.x, card.y]),
   layout.clients,
@@ -30,7 +30,7 @@ const mapped: StageInput = {
     { name: "east", replicas: [r1, r2] },
     { name: "west", replicas: [r3] },
   ],
-  gaps: [{ between: [0, 1], roundTrip: micros(70_000) }],
+  regionRoundTrips: [{ between: [0, 1], roundTrip: micros(70_000) }],
 };
 
 describe("a replica without a vote", () => {
@@ -42,11 +42,11 @@ describe("a replica without a vote", () => {
   ])("is placed outside a ring of %s without overlap", (_, cast, stages) => {
     const faults = stages.flatMap((size) => {
       const layout = computeFullLayout(size, joined(cast));
-      const newcomer = present(
+      const newcomer = assertDefined(
         layout.replicas.find(({ replicaId: id }) => id === r12),
         "the newcomer",
       );
-      const isInside = newcomer.own === undefined || isInPolygon(convexHull(ringOf(layout)), newcomer);
+      const isInside = newcomer.ownSizes === undefined || isInPolygon(convexHull(ringOf(layout)), newcomer);
       return [...findLayoutOverlaps(layout), ...(isInside ? ["inside"] : [])].map(
         (fault) => `${size.width}x${size.height}: ${fault}`,
       );
@@ -64,14 +64,14 @@ describe("a replica without a vote", () => {
 
   it("has a link to the leader that avoids clients on a phone", () => {
     const crossed = [430, 340].flatMap((height) =>
-      [r1, r2, r3].filter((feeder) => {
+      [r1, r2, r3].filter((catchUpSource) => {
         const { replicas, clients } = computeFullLayout(
           { width: 390, height },
-          { ...joined(buildLayoutInput(3, 3, "plain")), feeder },
+          { ...joined(buildLayoutInput(3, 3, "plain")), catchUpSource },
         );
-        const [a, b] = [feeder, r12].map((id) => replicas.find(({ replicaId: own }) => own === id));
-        const line = { a: present(a, "the leader"), b: present(b, "the newcomer") };
-        return clients.some(({ pill }) => segmentIntersectsBox(line, pill));
+        const [a, b] = [catchUpSource, r12].map((id) => replicas.find(({ replicaId: own }) => own === id));
+        const line = { a: assertDefined(a, "the leader"), b: assertDefined(b, "the newcomer") };
+        return clients.some(({ clientBox }) => segmentIntersectsBox(line, clientBox));
       }),
     );
     expect(crossed).toEqual([]);
@@ -80,8 +80,8 @@ describe("a replica without a vote", () => {
   it("has a link to the leader that avoids cards at presentation sizes", () => {
     const cast = {
       ...buildLayoutInput(3, 3, "plain"),
-      outside: [{ replicaId: r12, isSpent: false, near: r2 }],
-      feeder: r1,
+      nonVoters: [{ replicaId: r12, isRetired: false, nearVoter: r2 }],
+      catchUpSource: r1,
     };
     for (const size of [
       { width: 1280, height: 520 },
@@ -89,7 +89,7 @@ describe("a replica without a vote", () => {
       { width: 853, height: 347 },
     ]) {
       const { replicas, pathBetween } = computeFullLayout(size, cast);
-      const pieces = flattenPath(present(pathBetween(r1, r12), "the way of the copy"));
+      const pieces = flattenPath(assertDefined(pathBetween(r1, r12), "the way of the copy"));
       const crossed = replicas.filter(({ card }) => pieces.some((piece) => segmentIntersectsBox(piece, card)));
       expect(
         crossed.map(({ replicaId: id }) => id),
@@ -101,7 +101,7 @@ describe("a replica without a vote", () => {
   it("never moves the ring once it is removed and down", () => {
     const cast = buildLayoutInput(5, 3, "plain");
     for (const size of TEST_STAGE_SIZES.slice(-6)) {
-      const spent = computeFullLayout(size, { ...cast, outside: [{ replicaId: r7, isSpent: true }] });
+      const spent = computeFullLayout(size, { ...cast, nonVoters: [{ replicaId: r7, isRetired: true }] });
       expect(placesOf(spent)).toEqual(placesOf(computeFullLayout(size, cast)));
     }
   });
@@ -110,9 +110,9 @@ describe("a replica without a vote", () => {
 it("gaps in the replica ids do not affect the ring", () => {
   const ring = [r2, r7, r12];
   const cast = buildLayoutInput(3);
-  const clients = cast.clients.map((client, at) => ({ ...client, home: present(ring[at], "a home") }));
+  const clients = cast.clients.map((client, at) => ({ ...client, homeReplica: assertDefined(ring[at], "a home") }));
   const centres = (layout: StageLayout) => layout.replicas.map(({ x, y }) => [x, y]);
   const layout = computeFullLayout(LARGE, { ...cast, ring, clients });
   expect(centres(layout)).toEqual(centres(computeFullLayout(LARGE, { ...cast, ring: replicaIds(3) })));
-  expect(layout.clients.map(({ anchor }) => anchor)).toEqual(ring);
+  expect(layout.clients.map(({ anchorReplica }) => anchorReplica)).toEqual(ring);
 });

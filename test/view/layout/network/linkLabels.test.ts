@@ -9,22 +9,26 @@ import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.
 /** Returns all links, and as `busy` the leader's links followed by the clients'. */
 function busyLinks(width: number, height: number, replicaCount: number, leader: number) {
   const ids = replicaIds(replicaCount);
-  const clients = clientIds(3).flatMap((clientId, at) => ids.slice(at, at + 1).map((home) => ({ clientId, home })));
+  const clients = clientIds(3).flatMap((clientId, at) =>
+    ids.slice(at, at + 1).map((homeReplica) => ({ clientId, homeReplica })),
+  );
   const layout = computeFullLayout({ width, height }, { ring: ids, clients, groups: [], scope: "plain" });
   // The lines of clients in columns are not drawn.
-  const links = layout.links.filter(({ from }) => !(layout.isCrowd && isClient(from)));
+  const links = layout.links.filter(({ from }) => !(layout.hasClientColumns && isClient(from)));
   const led = links.filter(({ from, to }) => !isClient(from) && (from === leader || to === leader));
   return { links, busy: [...led, ...links.filter(({ from }) => isClient(from))] };
 }
 
 /** The box of a rate such as "71/s", which is narrower than a latency label. */
-function textOf({ labelAt }: LinkLayout) {
-  const { x, width, ...box } = inflateBox(labelBox(labelAt), -2);
+function textOf({ labelCentre }: LinkLayout) {
+  const { x, width, ...box } = inflateBox(labelBox(labelCentre), -2);
   return { ...box, x: x + 9, width: width - 18 };
 }
 
 it("keeps the latency labels of one replica's four links apart on a phone", () => {
-  const labels = busyLinks(390, 390, 5, 1).busy.flatMap(({ from, labelAt }) => (from === 1 ? [labelBox(labelAt)] : []));
+  const labels = busyLinks(390, 390, 5, 1).busy.flatMap(({ from, labelCentre }) =>
+    from === 1 ? [labelBox(labelCentre)] : [],
+  );
   expect(labels).toHaveLength(4);
   for (const [at, label] of labels.entries())
     for (const other of labels.slice(at + 1)) expect(overlapArea(label, other)).toBe(0);
@@ -64,7 +68,7 @@ describe("the rates on links", () => {
     const { busy } = busyLinks(1230, 756, 5, 3);
     const [first, second, ...rest] = busy;
     if (first === undefined || second === undefined) throw new Error("no links");
-    const beside = { ...second, labelAt: first.labelAt };
+    const beside = { ...second, labelCentre: first.labelCentre };
     expect([...selectReadableRates([first, beside, ...rest], [])]).toEqual([first, ...rest]);
     expect([...selectReadableRates([first, ...rest], [beside])]).toEqual(rest);
   });

@@ -54,7 +54,7 @@ describe("a link's style", () => {
 
   it("distinguishes a partition from a link fault", () => {
     const groups = [[r1], [r2, r3]];
-    const frame = aFrame({ groups, cuts: cutsBetween(groups) });
+    const frame = aFrame({ groups, disconnectedLinks: cutsBetween(groups) });
     expect(linkStyle(linkState(frame, () => true, r1, r2))).toBe("walled");
     expect(linkStyle(linkState(frame, () => true, r2, r3))).toBe("cutBoth");
   });

@@ -15,7 +15,12 @@ import { TrafficEstimator, trafficWidth } from "../../../../src/view/layout/netw
 import { aFlight, aLostFlight, r1, r2, r3 } from "../../../support/frames.ts";
 
 const now = seconds(5);
-const level: LinkPath = { a: { x: 0, y: 0 }, b: { x: 200, y: 0 }, control: undefined, wallAt: undefined };
+const level: LinkPath = {
+  a: { x: 0, y: 0 },
+  b: { x: 200, y: 0 },
+  controlPoint: undefined,
+  partitionFraction: undefined,
+};
 
 describe("a message in flight", () => {
   it("is positioned by virtual time, on the right-hand side of its link", () => {
@@ -35,14 +40,14 @@ describe("a message in flight", () => {
   });
 
   it("reaches a partition line halfway through its travel time, wherever the line crosses", () => {
-    const walled = { ...level, wallAt: 0.8 };
+    const walled = { ...level, partitionFraction: 0.8 };
     expect(locateMessage(walled, aFlight(r1, r2, 0.5), now).x).toBeCloseTo(160);
     expect(locateMessage(walled, aFlight(r1, r2, 0.25), now).x).toBeCloseTo(80);
     expect(locateMessage(walled, aFlight(r1, r2, 1), now).x).toBeCloseTo(200);
   });
 
   it("follows a curved path from end to end", () => {
-    const bent: LinkPath = { ...level, control: { x: 100, y: 80 } };
+    const bent: LinkPath = { ...level, controlPoint: { x: 100, y: 80 } };
     expect(pointOnPath(bent, 0)).toEqual(bent.a);
     expect(pointOnPath(bent, 1)).toEqual(bent.b);
     expect(pointOnPath(bent, 0.5)).toEqual({ x: 100, y: 40 });
@@ -83,7 +88,7 @@ describe("messages too quick to follow", () => {
   it("are not counted while the run is paused", () => {
     const traffic = new TrafficEstimator();
     traffic.observe([aFlight(r1, r3, 0.5)], 1, 100, false);
-    expect(traffic.tooQuick).toBe(false);
+    expect(traffic.isTooFast).toBe(false);
   });
 
   it("widen the link, within bounds", () => {

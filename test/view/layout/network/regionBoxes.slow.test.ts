@@ -37,7 +37,7 @@ function castOf(count: number, regions: readonly Region[], groups: StageInput["g
   const homes = replicaIds(count);
   const clients = clientIds(Math.min(count, 5)).map((clientId, at) => ({
     clientId,
-    home: homes[at % count] ?? replicaId(1),
+    homeReplica: homes[at % count] ?? replicaId(1),
   }));
   return { ring: replicaIds(count), clients, groups, regions };
 }
@@ -60,10 +60,12 @@ describe.each(stages)("regions on $name", (stage) => {
         for (const id of replicaIds(count)) {
           const place = placeOf(layout, id);
           const isOwn = replicas.includes(id);
-          expect(distanceToBox(place, box) < layout.sizes.reach, `r${id}`).toBe(isOwn);
-          expect(distanceToBox(place, label), `r${id}`).toBeGreaterThan(layout.sizes.reach);
-          const clients = layout.isCrowd ? [] : layout.clients.filter(({ anchor }) => anchor === id);
-          for (const part of [place.card, ...clients.map(({ pill }) => pill)]) {
+          expect(distanceToBox(place, box) < layout.sizes.outerRadius, `r${id}`).toBe(isOwn);
+          expect(distanceToBox(place, label), `r${id}`).toBeGreaterThan(layout.sizes.outerRadius);
+          const clients = layout.hasClientColumns
+            ? []
+            : layout.clients.filter(({ anchorReplica }) => anchorReplica === id);
+          for (const part of [place.card, ...clients.map(({ clientBox }) => clientBox)]) {
             expect(isOwn ? encloses(box, part) : overlapArea(box, part) === 0, `${name}, r${id}`).toBe(true);
             expect(overlapArea(label, part), `${name}, r${id}`).toBe(0);
           }
@@ -87,8 +89,8 @@ describe("on a wide stage", () => {
     const regions = [region("odd", 1, 3, 5), region("even", 2, 4)];
     const groups = regions.map(({ replicas }) => [...replicas]);
     const layout = computeFullLayout(stage, { ...castOf(5, regions, groups), clients: [] });
-    expect(layout.wall?.marks).toEqual([]);
-    const walls = (layout.wall?.lines ?? []).flatMap(segmentsOf);
+    expect(layout.partitionBoundary?.marks).toEqual([]);
+    const walls = (layout.partitionBoundary?.lines ?? []).flatMap(segmentsOf);
     for (const a of layout.replicas) {
       for (const b of layout.replicas.filter(({ replicaId: id }) => id > a.replicaId)) {
         const together = regions.some(

@@ -1,6 +1,6 @@
 // Tests that distances on a region map are proportional to latency, and that nothing hides them.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBetween, rngStream } from "../../../../src/base/rng.ts";
 import { millis } from "../../../../src/base/units.ts";
@@ -44,7 +44,7 @@ interface RegionSetup {
 function castOf(
   { counts, trips }: RegionSetup,
   clientCount = 3,
-): StageInput & { readonly gaps: readonly RegionRoundTrip[] } {
+): StageInput & { readonly regionRoundTrips: readonly RegionRoundTrip[] } {
   const replicaCount = counts.reduce((sum, count) => sum + count, 0);
   const ids = replicaIds(replicaCount);
   const regions = counts.map((count, at) => {
@@ -52,12 +52,14 @@ function castOf(
     return { name: `Region ${at + 1}`, replicas: ids.slice(start, start + count) };
   });
   const pairs = counts.flatMap((_, at) => counts.slice(at + 1).map((_count, next) => [at, at + 1 + next] as const));
-  const gaps = pairs.map((between, at): RegionRoundTrip => ({ between, roundTrip: millis(trips[at] ?? 100) }));
+  const regionRoundTrips = pairs.map(
+    (between, at): RegionRoundTrip => ({ between, roundTrip: millis(trips[at] ?? 100) }),
+  );
   const clients = clientIds(clientCount).map((clientId, at) => ({
     clientId,
-    home: replicaId((at % replicaCount) + 1),
+    homeReplica: replicaId((at % replicaCount) + 1),
   }));
-  return { ring: ids, clients, groups: [], regions, gaps };
+  return { ring: ids, clients, groups: [], regions, regionRoundTrips };
 }
 
 const measured: readonly (readonly [string, RegionSetup])[] = [
@@ -69,8 +71,10 @@ const measured: readonly (readonly [string, RegionSetup])[] = [
 
 /** Inter-region links, grouped by round-trip time. */
 function byGap({ links }: StageLayout): readonly (readonly LinkLayout[])[] {
-  const gaps = new Set(links.flatMap(({ gap }) => (gap === undefined ? [] : [gap])));
-  return [...gaps].map((gap) => links.filter((link) => link.gap === gap));
+  const gaps = new Set(
+    links.flatMap(({ regionRoundTrip }) => (regionRoundTrip === undefined ? [] : [regionRoundTrip])),
+  );
+  return [...gaps].map((gap) => links.filter((link) => link.regionRoundTrip === gap));
 }
 
 describe.each(stages.slice(caseCount(0, 3)))("the map of regions on $name", (stage) => {
@@ -88,21 +92,25 @@ describe.each(stages.slice(caseCount(0, 3)))("the map of regions on $name", (sta
       const [a, b] = [nextBetween(rng, 100, 200), nextBetween(rng, 100, 200)];
       const cast = castOf({ counts: [1, 1, 1], trips: [a, b, nextBetween(rng, 100, Math.min(200, a + b))] });
       const layout = computeFullLayout(stage, cast);
-      const scale = present(layout.mapScale, `a map for ${cast.gaps.map(({ roundTrip }) => roundTrip).join()}`);
-      const between = layout.links.filter(({ gap }) => gap !== undefined);
+      const scale = assertDefined(
+        layout.mapScale,
+        `a map for ${cast.regionRoundTrips.map(({ roundTrip }) => roundTrip).join()}`,
+      );
+      const between = layout.links.filter(({ regionRoundTrip }) => regionRoundTrip !== undefined);
       expect(between).toHaveLength(3);
-      for (const { path, gap = 0 } of between) expect(linkPathLength(path)).toBeCloseTo(gap * scale, 0);
+      for (const { path, regionRoundTrip = 0 } of between)
+        expect(linkPathLength(path)).toBeCloseTo(regionRoundTrip * scale, 0);
     }
   });
 
   it.each(measured)("%s: the mean link length between two regions is proportional to latency", (_name, cast) => {
     const layout = layoutOf(cast);
-    const scale = present(layout.mapScale, "a map");
+    const scale = assertDefined(layout.mapScale, "a map");
     for (const links of byGap(layout)) {
       const mean = links.reduce((sum, { path }) => sum + linkPathLength(path), 0) / links.length;
       // A link that curves around a glyph is slightly longer.
-      expect(Math.abs(mean / ((links[0]?.gap ?? 0) * scale) - 1)).toBeLessThan(0.08);
-      expect(links.filter(({ tellsGap }) => tellsGap === true)).toHaveLength(1);
+      expect(Math.abs(mean / ((links[0]?.regionRoundTrip ?? 0) * scale) - 1)).toBeLessThan(0.08);
+      expect(links.filter(({ showsRegionRoundTrip }) => showsRegionRoundTrip === true)).toHaveLength(1);
     }
   });
 
@@ -113,13 +121,14 @@ describe.each(stages.slice(caseCount(0, 3)))("the map of regions on $name", (sta
     for (const { card, replicaId: id } of replicas) {
       expect(encloses(field, card), `card of r${id}`).toBe(true);
       for (const other of replicas) {
-        expect(distanceToBox(other, card), `card of r${id}`).toBeGreaterThanOrEqual(sizes.reach);
+        expect(distanceToBox(other, card), `card of r${id}`).toBeGreaterThanOrEqual(sizes.outerRadius);
         if (other.replicaId !== id) expect(overlapArea(card, other.card), `card of r${id}`).toBe(0);
       }
       // A curved link may pass behind a card.
-      const straight = links.filter(({ path }) => path.control === undefined);
+      const straight = links.filter(({ path }) => path.controlPoint === undefined);
       const hidden = straight.filter(
-        ({ gap, path }) => gap !== undefined && flattenPath(path).some((a) => segmentIntersectsBox(a, card)),
+        ({ regionRoundTrip, path }) =>
+          regionRoundTrip !== undefined && flattenPath(path).some((a) => segmentIntersectsBox(a, card)),
       );
       expect(hidden, `card of r${id}`).toEqual([]);
     }
@@ -127,13 +136,13 @@ describe.each(stages.slice(caseCount(0, 3)))("the map of regions on $name", (sta
 
   it.each(measured)("%s: no link runs through a glyph, and no distance is written over a name", (_name, cast) => {
     const { replicas, links, sizes, regions } = layoutOf(cast);
-    for (const { from, to, path, labelAt, tellsGap } of links) {
+    for (const { from, to, path, labelCentre, showsRegionRoundTrip } of links) {
       for (const other of replicas.filter(({ replicaId: id }) => id !== from && id !== to)) {
         const room = Math.min(...flattenPath(path).map((piece) => distanceToSegment(other, piece)));
-        expect(room, `r${from} to r${to} at r${other.replicaId}`).toBeGreaterThan(sizes.disc / 2);
+        expect(room, `r${from} to r${to} at r${other.replicaId}`).toBeGreaterThan(sizes.discRadius / 2);
       }
       const names = regions.filter(
-        ({ label }) => tellsGap === true && distanceToBox(labelAt, present(label, "a name")) < 10,
+        ({ label }) => showsRegionRoundTrip === true && distanceToBox(labelCentre, assertDefined(label, "a name")) < 10,
       );
       expect(names, `r${from} to r${to}`).toEqual([]);
     }
@@ -144,16 +153,18 @@ describe.each(stages.slice(caseCount(0, 3)))("the map of regions on $name", (sta
       const whole = castOf(cast, clientCount);
       const { clients, replicas } = computeFullLayout(stage, whole);
       expect(clients).toHaveLength(clientCount);
-      for (const { clientId, pill } of clients) {
-        const home = whole.clients.find((client) => client.clientId === clientId)?.home;
-        const own = present(
+      for (const { clientId, clientBox } of clients) {
+        const home = whole.clients.find((client) => client.clientId === clientId)?.homeReplica;
+        const own = assertDefined(
           (whole.regions ?? []).find((region) => region.replicas.some((id) => id === home)),
           "a home",
         );
         const isOwn = (id: ReplicaId) => own.replicas.includes(id);
         const nearest = (side: boolean) =>
           Math.min(
-            ...replicas.filter((place) => isOwn(place.replicaId) === side).map((at) => distance(at, centreOf(pill))),
+            ...replicas
+              .filter((place) => isOwn(place.replicaId) === side)
+              .map((at) => distance(at, centreOf(clientBox))),
           );
         expect(nearest(true), `c${clientId} of ${own.name}, of ${clientCount}`).toBeLessThan(nearest(false));
       }
@@ -164,9 +175,9 @@ describe.each(stages.slice(caseCount(0, 3)))("the map of regions on $name", (sta
     const whole = castOf(cast);
     const groups = (whole.regions ?? []).map(({ replicas }) => [...replicas]);
     const layout = computeFullLayout(stage, { ...whole, clients: [], groups });
-    // `wallAt` is where messages are shown being dropped.
-    for (const { from, to, path, gap } of layout.links) {
-      expect(path.wallAt !== undefined, `r${from} to r${to}`).toBe(gap !== undefined);
+    // `partitionFraction` is where messages are shown being dropped.
+    for (const { from, to, path, regionRoundTrip } of layout.links) {
+      expect(path.partitionFraction !== undefined, `r${from} to r${to}`).toBe(regionRoundTrip !== undefined);
     }
   });
 });
@@ -177,7 +188,7 @@ describe("the map of regions", () => {
   it("falls back to the ring for four regions or distances that form no triangle", () => {
     const four = computeFullLayout(stage, castOf({ counts: [1, 1, 1, 1], trips: [70, 80, 90, 100, 110, 120] }));
     expect(four.mapScale).toBeUndefined();
-    expect(four.links.filter(({ tellsGap }) => tellsGap === true)).toHaveLength(6);
+    expect(four.links.filter(({ showsRegionRoundTrip }) => showsRegionRoundTrip === true)).toHaveLength(6);
     expect(computeFullLayout(stage, castOf({ counts: [1, 1, 1], trips: [10, 200, 10] })).mapScale).toBeUndefined();
   });
 
@@ -202,7 +213,7 @@ describe("the map of regions", () => {
   it.each([1, 2, 3])("draws the quorum arc out to the W-th nearest replica for W = %i", (writeQuorum) => {
     const cast = castOf({ counts: [1, 1, 1], trips: [70, 236, 187] });
     const { cluster, network, ...rest } = defaultRun(1);
-    const overrides = cast.gaps.flatMap(({ between: [one, other], roundTrip }): readonly LinkOverride[] => {
+    const overrides = cast.regionRoundTrips.flatMap(({ between: [one, other], roundTrip }): readonly LinkOverride[] => {
       const [from, to] = [replicaId(one + 1), replicaId(other + 1)];
       const quality = { ...network.quality, latency: { kind: "constant", value: millis(roundTrip / 2_000) } } as const;
       return [
@@ -215,15 +226,15 @@ describe("the map of regions", () => {
     const arc = layoutQuorumArc(layout, config, replicaId(1), 120);
     if (writeQuorum === 1) return expect(arc).toBeUndefined();
     const [leader, ...copies] = layout.replicas;
-    const copy = present(copies[writeQuorum - 2], "the W-th copy");
-    const edge = distance(present(leader, "the leader"), copy) - layout.sizes.reach - layout.sizes.linkGap;
-    expect(present(arc, "an arc").radius).toBeCloseTo(edge, 0);
+    const copy = assertDefined(copies[writeQuorum - 2], "the W-th copy");
+    const edge = distance(assertDefined(leader, "the leader"), copy) - layout.sizes.outerRadius - layout.sizes.linkGap;
+    expect(assertDefined(arc, "an arc").radius).toBeCloseTo(edge, 0);
     for (const size of stages.filter(({ width }) => width > 900)) {
       const other = computeFullLayout(size, cast);
-      const { from, to } = present(layoutQuorumArc(other, config, replicaId(1), 136), `an arc at ${size.name}`);
+      const { from, to } = assertDefined(layoutQuorumArc(other, config, replicaId(1), 136), `an arc at ${size.name}`);
       for (const end of [from, to]) {
         expect(distanceToBox(end, { x: 0, y: 0, ...size })).toBe(0);
-        expect(other.taken.boxes.filter((box) => distanceToBox(end, box) === 0)).toEqual([]);
+        expect(other.obstacles.boxes.filter((box) => distanceToBox(end, box) === 0)).toEqual([]);
       }
     }
     return undefined;
@@ -238,14 +249,16 @@ it.each([
   const cast = castOf({ counts: [2, 2], trips: [71] }, 4);
   const groups = (cast.regions ?? []).map(({ replicas }) => [
     ...replicas,
-    ...cast.clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId),
+    ...cast.clients.filter(({ homeReplica }) => replicas.includes(homeReplica)).map(({ clientId }) => clientId),
   ]);
   const layout = computeFullLayout(size, { ...cast, groups });
-  const { x, y } = present(
-    layout.links.flatMap(({ labelAt, tellsGap }) => (tellsGap === true ? [labelAt] : [])).at(0),
+  const { x, y } = assertDefined(
+    layout.links
+      .flatMap(({ labelCentre, showsRegionRoundTrip }) => (showsRegionRoundTrip === true ? [labelCentre] : []))
+      .at(0),
     "the distance",
   );
-  const walls = present(layout.wall, "a wall").lines.flatMap(segmentsOf);
+  const walls = assertDefined(layout.partitionBoundary, "a wall").lines.flatMap(segmentsOf);
   const label = { x: x - 24, y: y - 8, width: 48, height: 16 };
   expect(walls.filter((wall) => segmentIntersectsBox(wall, inflateBox(label, 6)))).toEqual([]);
 });
@@ -257,10 +270,12 @@ it.each([276, 282, 288])("keeps everything apart on a phone's stage of %i pixels
     return region === undefined ? [] : [{ ...region, name }];
   });
   const layout = computeFullLayout({ width: 390, height }, { ...cast, regions: named });
-  const distances = layout.links.flatMap(({ labelAt, tellsGap }) => (tellsGap === true ? [labelAt] : []));
+  const distances = layout.links.flatMap(({ labelCentre, showsRegionRoundTrip }) =>
+    showsRegionRoundTrip === true ? [labelCentre] : [],
+  );
   const boxes = [
     ...layout.replicas.map(({ card }) => card),
-    ...layout.clients.map(({ pill }) => pill),
+    ...layout.clients.map(({ clientBox }) => clientBox),
     ...layout.regions.flatMap(({ label }) => label ?? []),
     // As wide as "254 ms".
     ...distances.map(({ x, y }) => ({ x: x - 24, y: y - 8, width: 48, height: 16 })),

@@ -5,8 +5,8 @@ import { type Box, boxCentredAt, clampBetween, encloses, overlapArea } from "../
 import {
   arrangeMapLabels,
   type ItemLabel,
-  type LabelRoom,
   MARK_RADIUS_PX,
+  type MapLabelSpace,
   type WantedLabels,
 } from "../../../../src/view/layout/search/arrangeMapLabels.ts";
 import { caseCount } from "../../../support/cases.ts";
@@ -15,7 +15,7 @@ const RUNS = { numRuns: caseCount(150, 40), seed: 1 };
 const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 
 /** Items 0 to 4 are the results, so the marked and the hovered item may be results, or the same item. */
-function aMap(width: number, height: number, overlays: number): fc.Arbitrary<[WantedLabels<ItemLabel>, LabelRoom]> {
+function aMap(width: number, height: number, overlays: number): fc.Arbitrary<[WantedLabels<ItemLabel>, MapLabelSpace]> {
   const box = fc.record({
     x: between(0, width),
     y: between(0, height),
@@ -49,7 +49,7 @@ function aMap(width: number, height: number, overlays: number): fc.Arbitrary<[Wa
       const named = areas.map((area, at) => ({ ...area, name: String(at) }));
       return [
         { cross, results: items.slice(0, 5), marked: items[marked], hovered: items[hovered], areas: named, needsAreas },
-        { width, height, taken, mark },
+        { width, height, occupiedBoxes: taken, markScale: mark },
       ];
     });
 }
@@ -58,8 +58,11 @@ it("never lets a label overlap another label, the cross, other text or the edge"
   const maps = fc.tuple(between(260, 1_200), between(100, 700)).chain(([width, height]) => aMap(width, height, 3));
   const property = fc.property(maps, ([wanted, room]) => {
     const { items, areas } = arrangeMapLabels(wanted, room);
-    const side = 2 * MARK_RADIUS_PX.cross * room.mark;
-    const seen: Box[] = [...room.taken, boxCentredAt(wanted.cross ?? { x: 0, y: 0 }, { width: side, height: side })];
+    const side = 2 * MARK_RADIUS_PX.cross * room.markScale;
+    const seen: Box[] = [
+      ...room.occupiedBoxes,
+      boxCentredAt(wanted.cross ?? { x: 0, y: 0 }, { width: side, height: side }),
+    ];
     for (const box of [...items.map((item) => item.box), ...areas]) {
       expect(seen.filter((other) => overlapArea(box, other) > 0)).toEqual([]);
       expect(encloses({ ...room, x: 0, y: 0 }, box)).toBe(true);

@@ -1,6 +1,6 @@
 // Tests the stage at the sizes that it has while the search panel is open.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { distanceToBox, encloses, overlapArea, segmentIntersectsBox } from "../../../../src/view/layout/geometry.ts";
 import { placeAnswerBadge } from "../../../../src/view/layout/search/answerBadgePlacement.ts";
@@ -43,30 +43,36 @@ describe.each(isLongSuite ? STAGES : MAIN_STAGES)("at $width x $height", (stage)
     for (const side of listRingPartitions(count).filter((_, at) => at % caseCount(1, 2 * count) === 0)) {
       const input = withPartition(buildLayoutInput(count, 3, scope), [side]);
       const layout = computeFullLayout(stage, input);
-      expect([layout.wall?.lines.length, layout.wall?.marks.length], `${side} alone`).toEqual([1, 0]);
+      expect([layout.partitionBoundary?.lines.length, layout.partitionBoundary?.marks.length], `${side} alone`).toEqual(
+        [1, 0],
+      );
       expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, input)]).toEqual([]);
     }
   });
 
   it.each([3, 5, 9])("the fault badges of %i replicas stay on the stage", (count) => {
     const input = withPartition(buildLayoutInput(count, 3, scope), [[replicaId(1), replicaId(2)]]);
-    for (const { plate } of computeFullLayout(stage, { ...input, faulty: input.ring }).replicas)
-      expect(encloses({ x: 0, y: 0, ...stage }, present(plate, "a fault badge"))).toBe(true);
+    for (const { faultBadge } of computeFullLayout(stage, { ...input, faultyIds: input.ring }).replicas)
+      expect(encloses({ x: 0, y: 0, ...stage }, assertDefined(faultBadge, "a fault badge"))).toBe(true);
   });
 
   it.each([3, 5, 9])("the answer badge covers nothing among %i replicas", (count) => {
     const input = withPartition(buildLayoutInput(count, 3, scope), [[replicaId(1), replicaId(2)]]);
-    const layout = computeFullLayout(stage, { ...input, faulty: [replicaId(3)] });
-    const { replicas, clients, sizes, tag } = layout;
-    const boxes = [tag, ...replicas.flatMap(({ card, plate }) => [card, plate]), ...clients.map(({ pill }) => pill)];
+    const layout = computeFullLayout(stage, { ...input, faultyIds: [replicaId(3)] });
+    const { replicas, clients, sizes, partitionLabel } = layout;
+    const boxes = [
+      partitionLabel,
+      ...replicas.flatMap(({ card, faultBadge }) => [card, faultBadge]),
+      ...clients.map(({ clientBox }) => clientBox),
+    ];
     for (const replica of replicas) {
       const badge = placeAnswerBadge(layout, replica.replicaId, []);
       if (stage.width > 800 && count <= 5) expect(badge, `r${replica.replicaId}`).toBeDefined();
       if (badge === undefined) continue;
       expect(encloses({ x: 0, y: 0, ...stage }, badge)).toBe(true);
-      expect(layout.taken.walls.filter((wall) => segmentIntersectsBox(wall, badge))).toEqual([]);
+      expect(layout.obstacles.partitionLines.filter((wall) => segmentIntersectsBox(wall, badge))).toEqual([]);
       expect(boxes.filter((box) => box && overlapArea(box, badge) > 0)).toEqual([]);
-      expect(distanceToBox(replica, badge)).toBeGreaterThan(sizes.reach);
+      expect(distanceToBox(replica, badge)).toBeGreaterThan(sizes.outerRadius);
       expect(Math.min(...replicas.map((one) => distanceToBox(one, badge)))).toBe(distanceToBox(replica, badge));
     }
   });
@@ -74,8 +80,8 @@ describe.each(isLongSuite ? STAGES : MAIN_STAGES)("at $width x $height", (stage)
 
 it("the answer badge avoids other labels, and is omitted without space", () => {
   const layout = computeFullLayout(LAPTOP, buildLayoutInput(3, 3, "plain"));
-  const first = present(placeAnswerBadge(layout, replicaId(3), []), "a badge");
-  expect(overlapArea(first, present(placeAnswerBadge(layout, replicaId(3), [first]), "a badge"))).toBe(0);
+  const first = assertDefined(placeAnswerBadge(layout, replicaId(3), []), "a badge");
+  expect(overlapArea(first, assertDefined(placeAnswerBadge(layout, replicaId(3), [first]), "a badge"))).toBe(0);
   expect(placeAnswerBadge(layout, replicaId(3), [{ x: 0, y: 0, ...LAPTOP }])).toBeUndefined();
 });
 
@@ -90,7 +96,7 @@ it.each([
 
 it("five replicas on a laptop are 120 px wide, with a line each for queue and lag", () => {
   const { sizes } = computeFullLayout(LAPTOP, buildLayoutInput(5, 3, "plain"));
-  expect(2 * sizes.reach).toBeGreaterThanOrEqual(120);
+  expect(2 * sizes.outerRadius).toBeGreaterThanOrEqual(120);
   expect(sizes).toMatchObject({ isTerse: false, backlogLines: 2, textSize: 17 });
 });
 
@@ -102,7 +108,7 @@ it("on a laptop, the cards on the right stand beside their replicas", () => {
 it("five replicas on a phone have discs of 50 px and one line for lag and queue", () => {
   const input = withPartition(buildLayoutInput(5, 0, "plain"), [[replicaId(1), replicaId(2)]]);
   const layout = computeFullLayout({ width: 390, height: 363 }, input);
-  expect(2 * layout.sizes.disc).toBeGreaterThanOrEqual(50);
+  expect(2 * layout.sizes.discRadius).toBeGreaterThanOrEqual(50);
   expect(layout.sizes).toMatchObject({ isTerse: false, backlogLines: 1 });
   expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, input)]).toEqual([]);
 });

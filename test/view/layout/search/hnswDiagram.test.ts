@@ -25,8 +25,8 @@ const path: SearchPath = {
     step(0, "c", 0.7, true),
     step(0, "d", 1),
   ],
-  looked: 30,
-  found: ["d"],
+  scoredCount: 30,
+  foundIds: ["d"],
 };
 
 describe("the HNSW search diagram", () => {

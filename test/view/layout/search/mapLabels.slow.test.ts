@@ -16,7 +16,7 @@ function island(kind: string, x: number, y: number, count: number, seed: number)
   return Array.from({ length: count }, () => ({ kind, x: x + 80 * nextFraction(rng), y: y + 80 * nextFraction(rng) }));
 }
 
-const room = { width: 800, height: 600, taken: [], reach: 20 };
+const room = { width: 800, height: 600, occupiedBoxes: [], regionRadius: 20 };
 const sizeOf = (name: string) => ({ width: 11 * name.length, height: 24 });
 
 describe("category labels", () => {
@@ -51,7 +51,7 @@ describe("category labels", () => {
   });
 
   it("avoid unlabelled points", () => {
-    const needed = { ...room, isNeeded: true };
+    const needed = { ...room, needsAllNames: true };
     const [first] = placeCategoryLabels(points, needed, sizeOf);
     if (first === undefined) throw new Error("The tents have a name.");
     const stray = { ...centreOf(first), kind: "" };
@@ -62,9 +62,9 @@ describe("category labels", () => {
 
   it("are missing rather than far from their points, unless they are needed", () => {
     const tents = points.filter(({ kind }) => kind === "tents");
-    const crowded = { ...room, taken: [{ x: 60, y: 60, width: 160, height: 160 }] };
+    const crowded = { ...room, occupiedBoxes: [{ x: 60, y: 60, width: 160, height: 160 }] };
     expect(placeCategoryLabels(tents, crowded, sizeOf)).toEqual([]);
-    expect(placeCategoryLabels(tents, { ...crowded, isNeeded: true }, sizeOf)).toHaveLength(1);
+    expect(placeCategoryLabels(tents, { ...crowded, needsAllNames: true }, sizeOf)).toHaveLength(1);
   });
 
   it("are never clipped on a zoomed map, and stay while their category is visible", () => {
@@ -83,9 +83,9 @@ describe("category labels", () => {
       sizeOf,
     );
     expect(placed.map(({ name }) => name)).not.toContain("stray");
-    expect(placeCategoryLabels(points, { ...room, taken: [{ x: 0, y: 0, width: 800, height: 600 }] }, sizeOf)).toEqual(
-      [],
-    );
+    expect(
+      placeCategoryLabels(points, { ...room, occupiedBoxes: [{ x: 0, y: 0, width: 800, height: 600 }] }, sizeOf),
+    ).toEqual([]);
   });
 });
 
@@ -121,7 +121,7 @@ describe("nearest-neighbour labels", () => {
         width: 150 + 90 * nextFraction(rng),
         height: at === 0 ? 33 : 18,
       }));
-      const boxes = placeItemLabels(points, cross, { width: 360, height: 300, taken: [] }, 0.7);
+      const boxes = placeItemLabels(points, cross, { width: 360, height: 300, occupiedBoxes: [] }, 0.7);
       for (const [at, box] of boxes.entries()) {
         expect(distanceToBox(cross, box)).toBeGreaterThan(7);
         for (const other of boxes.slice(at + 1)) expect(overlapArea(box, other)).toBe(0);
@@ -141,7 +141,7 @@ it("keeps two-line labels clear of each other and of a region's label on a short
       height: 34,
     }));
     const region = { x: cross.x - 60, y: cross.y - 50, width: 160, height: 26 };
-    const boxes = placeItemLabels(points, cross, { width: 560, height: 320, taken: [region] }, 0.55);
+    const boxes = placeItemLabels(points, cross, { width: 560, height: 320, occupiedBoxes: [region] }, 0.55);
     for (const [at, box] of boxes.entries())
       for (const other of [region, ...boxes.slice(at + 1)]) expect(overlapArea(box, other)).toBe(0);
   }

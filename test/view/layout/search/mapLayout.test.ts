@@ -72,19 +72,19 @@ describe("the PCA projection", () => {
     const rows = cloud(seed, 60, 7);
     const plane = computePlaneSync(rows, 7);
     const [first, second] = referenceAxes(rows, 7);
-    expect(Math.abs(dot(plane.first, first?.vector ?? []))).toBeCloseTo(1, 6);
-    expect(Math.abs(dot(plane.second, second?.vector ?? []))).toBeCloseTo(1, 6);
+    expect(Math.abs(dot(plane.firstAxis, first?.vector ?? []))).toBeCloseTo(1, 6);
+    expect(Math.abs(dot(plane.secondAxis, second?.vector ?? []))).toBeCloseTo(1, 6);
     const all = covariance(rows, 7).reduce((sum, row, at) => sum + (row[at] ?? 0), 0);
-    expect(plane.shares[0]).toBeCloseTo((first?.value ?? 0) / all, 6);
-    expect(plane.shares[1]).toBeCloseTo((second?.value ?? 0) / all, 6);
+    expect(plane.varianceFractions[0]).toBeCloseTo((first?.value ?? 0) / all, 6);
+    expect(plane.varianceFractions[1]).toBeCloseTo((second?.value ?? 0) / all, 6);
   });
 
   it("has orthonormal axes with a canonical sign", () => {
     const plane = computePlaneSync(cloud(9, 40, 5), 5);
-    expect(dot(plane.first, plane.first)).toBeCloseTo(1, 9);
-    expect(dot(plane.second, plane.second)).toBeCloseTo(1, 9);
-    expect(dot(plane.first, plane.second)).toBeCloseTo(0, 9);
-    for (const axis of [plane.first, plane.second]) {
+    expect(dot(plane.firstAxis, plane.firstAxis)).toBeCloseTo(1, 9);
+    expect(dot(plane.secondAxis, plane.secondAxis)).toBeCloseTo(1, 9);
+    expect(dot(plane.firstAxis, plane.secondAxis)).toBeCloseTo(0, 9);
+    for (const axis of [plane.firstAxis, plane.secondAxis]) {
       const largest = Array.from(axis).reduce((best, value) => (Math.abs(value) > Math.abs(best) ? value : best), 0);
       expect(largest).toBeGreaterThan(0);
     }
@@ -105,9 +105,9 @@ describe("the PCA projection", () => {
       true,
     ]);
     const same = computePlaneSync(new Float32Array([1, 0, 1, 0, 1, 0]), 2);
-    expect(same.shares).toEqual([0, 0]);
+    expect(same.varianceFractions).toEqual([0, 0]);
     expect(projectOntoPlane(same, new Float32Array([1, 0])).every(Number.isFinite)).toBe(true);
-    expect(computePlaneSync(new Float32Array([0, 1]), 2).shares).toEqual([0, 0]);
+    expect(computePlaneSync(new Float32Array([0, 1]), 2).varianceFractions).toEqual([0, 0]);
   });
 });
 

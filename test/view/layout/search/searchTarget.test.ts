@@ -23,13 +23,15 @@ const itemsFrom = (lowest: number) =>
 it.each([-1, 0.999])("orders items and rings by similarity, for similarities from %d", (lowest) => {
   fc.assert(
     fc.property(itemsFrom(lowest), fc.nat(8), (items, k) => {
-      const { place, rings } = createTarget(items, items.slice(0, k));
+      const { positionOf, rings } = createTarget(items, items.slice(0, k));
       for (const [better, worse] of pairs(items)) {
-        expect(Math.sign(place(worse).radius - place(better).radius)).toBe(Math.sign(better.score - worse.score));
+        expect(Math.sign(positionOf(worse).radius - positionOf(better).radius)).toBe(
+          Math.sign(better.score - worse.score),
+        );
       }
-      for (const item of items) expect(place(item).radius).toBeLessThanOrEqual(1);
-      expect(new Set(items.map((item) => place(item).angle)).size).toBe(items.length);
-      for (const { score, radius } of rings) expect(place({ id: "unknown", score }).radius).toBe(radius);
+      for (const item of items) expect(positionOf(item).radius).toBeLessThanOrEqual(1);
+      expect(new Set(items.map((item) => positionOf(item).angle)).size).toBe(items.length);
+      for (const { score, radius } of rings) expect(positionOf({ id: "unknown", score }).radius).toBe(radius);
     }),
   );
 });
@@ -67,7 +69,14 @@ it("follows the links to the top result, leaving out side trips and changes of l
     step(0, "c", 2, ["top"]),
     step(0, "top", 4, []),
   ];
-  const route = findRoute({ replicaId: replicaId(1), ef: 2, layers: [6, 2], looked: 7, steps, found: ["top", "side"] });
+  const route = findRoute({
+    replicaId: replicaId(1),
+    ef: 2,
+    layers: [6, 2],
+    scoredCount: 7,
+    steps,
+    foundIds: ["top", "side"],
+  });
   expect(route.stops.map(({ id }) => id)).toEqual(["a", "b", "c", "top"]);
   expect(route.links.map(({ from, to, hop }) => `${from.id}-${to.id} ${hop}`)).toEqual([
     "a-b 0",

@@ -50,9 +50,9 @@ describe("the row of a shard", () => {
 
   it("puts a partition between the columns of its two sides", () => {
     const cut = row([0, 3, 5], SIZES[0] ?? { width: 0, height: 0 }, [0, 0, 1, 1, 1, 0]);
-    expect(routeInShardRow(cut, r1, r2)?.wallAt).toBeCloseTo(1.5 / 3);
-    expect(routeInShardRow(cut, r2, r1)?.wallAt).toBeCloseTo(1.5 / 3);
-    expect(routeInShardRow(cut, r2, r3)?.wallAt).toBeCloseTo(1.5 / 2);
-    expect(routeInShardRow(cut, r1, r3)?.wallAt).toBeUndefined();
+    expect(routeInShardRow(cut, r1, r2)?.partitionFraction).toBeCloseTo(1.5 / 3);
+    expect(routeInShardRow(cut, r2, r1)?.partitionFraction).toBeCloseTo(1.5 / 3);
+    expect(routeInShardRow(cut, r2, r3)?.partitionFraction).toBeCloseTo(1.5 / 2);
+    expect(routeInShardRow(cut, r1, r3)?.partitionFraction).toBeUndefined();
   });
 });

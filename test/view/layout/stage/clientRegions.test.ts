@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -27,14 +27,14 @@ it("keeps a client in its region after its replica has left, on the stage and in
   narrated.storyAfter(seconds(3));
 
   const state = narrated.store.getState();
-  expect(state.clients[1]).toMatchObject({ home: r3, region: "Virginia" });
+  expect(state.clients[1]).toMatchObject({ homeReplica: r3, region: "Virginia" });
   if (!(narrated.run instanceof InlineRun)) throw new Error("The run has shards.");
   const stage = buildStageInput(withCurrentMembers(captureRunFrame(narrated.run)));
-  expect(stage.clients[1]).toMatchObject({ home: r1, fallback: r3 });
+  expect(stage.clients[1]).toMatchObject({ homeReplica: r1, fallback: r3 });
 
   const commands = [{ kind: "partition", groups: [[r3, r4, c3]] }];
   expect(listIsolateCommands(state, ireland)).toEqual(commands);
   expect(createIsolateRegionButton(ireland, state.clients).action).toMatchObject({ commands });
-  const { sides } = present(buildRegionPresets(state, regions)[0], "a preset");
+  const { sides } = assertDefined(buildRegionPresets(state, regions)[0], "a preset");
   expect(sides.get(c2)).toBe(sides.get(r1));
 });

@@ -1,6 +1,6 @@
 // Tests that the stage layout fits any viewport without overlaps, and hides detail only when it must.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
 import {
@@ -70,11 +70,11 @@ it.each(COUNTS)("fits %i replicas without overlap when their cards have an index
 
 /** `steps` maps a replica id to its distance step. */
 function withDistantReplicas(cast: StageInput, steps: Readonly<Record<number, number>>): StageInput {
-  const far = cast.ring.flatMap((id) => {
+  const distantReplicas = cast.ring.flatMap((id) => {
     const step = steps[id] ?? 0;
-    return step === 0 ? [] : [{ replicaId: id, step, distance: present(DISTANCE_STEPS[step], "a distance") }];
+    return step === 0 ? [] : [{ replicaId: id, step, extraLatency: assertDefined(DISTANCE_STEPS[step], "a distance") }];
   });
-  return { ...cast, far };
+  return { ...cast, distantReplicas };
 }
 
 describe("with replicas far away", () => {
@@ -95,10 +95,10 @@ describe("with replicas far away", () => {
         buildLayoutInput(count, clients, scope),
         at % 4 === 0 ? { [other]: 2, [one]: step } : { [one]: step },
       );
-      const side = present(listRingPartitions(count)[at % listRingPartitions(count).length], "a side");
+      const side = assertDefined(listRingPartitions(count)[at % listRingPartitions(count).length], "a side");
       const cut = withPartition(cast, [side, cast.ring.filter((id) => !side.includes(id))]);
       const name = `${stage.width}x${stage.height}, ${clients} clients, ${scope}, r${one} ${step} away, case ${at}`;
-      const usual = computeFullLayout(stage, { ...cast, far: [] });
+      const usual = computeFullLayout(stage, { ...cast, distantReplicas: [] });
       const [whole, walled] = [computeFullLayout(stage, cast), computeFullLayout(stage, cut)];
       expect(whole.clients, name).toHaveLength(usual.clients.length);
       return [...findLayoutOverlaps(whole), ...findLayoutOverlaps(walled)].map((fault) => `${name}: ${fault}`);
@@ -124,7 +124,12 @@ describe("with replicas far away", () => {
         });
         expect(remoteness.slice(1)).toEqual([...new Set(remoteness.slice(1))].sort((a, b) => a - b));
         expect(remoteness.at(-1)).toBeGreaterThan(1.4);
-        expect(layouts.map(({ links }) => links.some(({ tellsFar }) => tellsFar))).toEqual([false, true, true, true]);
+        expect(layouts.map(({ links }) => links.some(({ showsLatency }) => showsLatency))).toEqual([
+          false,
+          true,
+          true,
+          true,
+        ]);
       }
     }
   });
@@ -156,29 +161,29 @@ describe("with replicas far away", () => {
     const cast = withDistantReplicas(buildLayoutInput(3, 3, "plain"), { 3: 1 });
     const cut = withPartition(cast, [[replicaId(3)], replicaIds(2)]);
     const { replicas, sizes } = computeFullLayout(DESK, cast);
-    const heldAt = (at: Point) => {
-      const { x, y } = present(
-        computeFullLayout(DESK, { ...cut, held: { replicaId: replicaId(3), at, beyond: 0 } }).replicas[2],
+    const heldAt = (point: Point) => {
+      const { x, y } = assertDefined(
+        computeFullLayout(DESK, { ...cut, dragged: { replicaId: replicaId(3), point, stepOffset: 0 } }).replicas[2],
         "r3",
       );
       return { x, y };
     };
     for (const { x, y } of replicas) expect(heldAt({ x, y })).toEqual({ x, y });
-    expect(heldAt({ x: -500, y: 5_000 })).toEqual({ x: sizes.reach, y: DESK.height - sizes.reach });
+    expect(heldAt({ x: -500, y: 5_000 })).toEqual({ x: sizes.outerRadius, y: DESK.height - sizes.outerRadius });
   });
 });
 
 it("stageFaults detects overlaps, elements off the stage and elements under a partition line", () => {
   const layout = computeFullLayout(DESK, buildLayoutInput(3, 1, "plain"));
-  const first = present(layout.replicas[0], "r1");
-  const client = present(layout.clients[0], "c1");
+  const first = assertDefined(layout.replicas[0], "r1");
+  const client = assertDefined(layout.clients[0], "c1");
   const { x, y } = first.card;
-  expect(findLayoutOverlaps({ ...layout, clients: [{ ...client, pill: first.card }] })).toEqual([
+  expect(findLayoutOverlaps({ ...layout, clients: [{ ...client, clientBox: first.card }] })).toEqual([
     `card of r1 on client ${client.clientId}`,
   ]);
   expect(findLayoutOverlaps({ ...layout, size: { ...DESK, height: 500 } })).toContain("r2 off the stage");
-  const wall = { lines: [[first, { x: x + 5, y: y + 5 }]], marks: [], width: 8 };
-  expect(findLayoutOverlaps({ ...layout, wall })).toEqual(["wall on card of r1", "wall on r1"]);
+  const partitionBoundary = { lines: [[first, { x: x + 5, y: y + 5 }]], marks: [], width: 8 };
+  expect(findLayoutOverlaps({ ...layout, partitionBoundary })).toEqual(["wall on card of r1", "wall on r1"]);
 });
 
 it.each([PHONE, { width: 521, height: 282 }])(
@@ -188,9 +193,11 @@ it.each([PHONE, { width: 521, height: 282 }])(
     expect(clients).toHaveLength(3);
     for (const { clientId } of clients) {
       for (const target of replicas) {
-        const pieces = flattenPath(present(pathBetween(clientId, target.replicaId), "a path"));
+        const pieces = flattenPath(assertDefined(pathBetween(clientId, target.replicaId), "a path"));
         expect(pieces.filter(({ b }) => distanceToBox(b, { x: 0, y: 0, ...stage }) > 0)).toEqual([]);
-        const passed = replicas.filter((one) => pieces.some((piece) => distanceToSegment(one, piece) < sizes.reach));
+        const passed = replicas.filter((one) =>
+          pieces.some((piece) => distanceToSegment(one, piece) < sizes.outerRadius),
+        );
         expect(passed.filter((one) => one !== target)).toEqual([]);
       }
     }
@@ -207,10 +214,12 @@ it("does not curve a client's message across a partition to reach a replica on i
   ];
   const bent = [PHONE, { width: 824, height: 396 }, { width: 964, height: 440 }].flatMap((stage) => {
     const { pathBetween } = computeFullLayout(stage, { ...cast, groups });
-    return others.map((id) => present(pathBetween(c3, id), "a path")).filter(({ control }) => control !== undefined);
+    return others
+      .map((id) => assertDefined(pathBetween(c3, id), "a path"))
+      .filter(({ controlPoint }) => controlPoint !== undefined);
   });
   expect(bent.length).toBeGreaterThan(0);
-  expect(bent.filter(({ wallAt }) => wallAt !== undefined)).toEqual([]);
+  expect(bent.filter(({ partitionFraction }) => partitionFraction !== undefined)).toEqual([]);
 });
 
 it("keeps a few clients in columns on their own side of any partition", () => {
@@ -220,12 +229,17 @@ it("keeps a few clients in columns on their own side of any partition", () => {
       { width: 320, height: 160 },
       withPartition(cast, [side, cast.ring.filter((id) => !side.includes(id))]),
     );
-    const walls = present(layout.wall, "a wall").lines.flatMap(segmentsOf);
-    const beyond = layout.clients.filter(({ pill, anchor }) => {
-      const way = { a: centreOf(pill), b: present(layout.replicas[anchor - 1], "its replica") };
+    const walls = assertDefined(layout.partitionBoundary, "a wall").lines.flatMap(segmentsOf);
+    const beyond = layout.clients.filter(({ clientBox, anchorReplica }) => {
+      const way = { a: centreOf(clientBox), b: assertDefined(layout.replicas[anchorReplica - 1], "its replica") };
       return walls.filter((wall) => segmentsCross(wall, way)).length % 2 === 1;
     });
-    expect([layout.isCrowd, walls.length > 0, beyond, findLayoutOverlaps(layout)]).toEqual([true, true, [], []]);
+    expect([layout.hasClientColumns, walls.length > 0, beyond, findLayoutOverlaps(layout)]).toEqual([
+      true,
+      true,
+      [],
+      [],
+    ]);
   }
 });
 
@@ -250,8 +264,8 @@ describe("labels and clients", () => {
   it.each(COUNTS)("are all shown with %i replicas, on desktop and phone", (count) => {
     for (const stage of [DESK, PHONE]) {
       for (const scope of ["plain", "all"] as const) {
-        const { sizes, clients, isCrowd } = computeFullLayout(stage, buildLayoutInput(count, 3, scope));
-        expect({ shows: sizes.shows, clients: clients.length, isCrowd }).toEqual({
+        const { sizes, clients, hasClientColumns } = computeFullLayout(stage, buildLayoutInput(count, 3, scope));
+        expect({ shows: sizes.visibleParts, clients: clients.length, isCrowd: hasClientColumns }).toEqual({
           shows: "words",
           clients: 3,
           isCrowd: false,
@@ -267,7 +281,7 @@ describe("labels and clients", () => {
         { width: 1_100 * share, height: 800 * share },
         buildLayoutInput(7, 3, "plain"),
       );
-      return [sizes.isTerse, sizes.shows === "words", clients.length];
+      return [sizes.isTerse, sizes.visibleParts === "words", clients.length];
     });
     expect(shown).toEqual([
       [false, true, 3],
@@ -279,7 +293,7 @@ describe("labels and clients", () => {
   it.each([3, 9])("uses columns for 35 clients with %i replicas", (count) => {
     for (const stage of [DESK, PHONE, { width: 683, height: 249 }]) {
       const layout = computeFullLayout(stage, buildLayoutInput(count, 35));
-      expect([layout.isCrowd, layout.clients.length, findLayoutOverlaps(layout)]).toEqual([true, 35, []]);
+      expect([layout.hasClientColumns, layout.clients.length, findLayoutOverlaps(layout)]).toEqual([true, 35, []]);
     }
   });
 });
@@ -291,18 +305,21 @@ describe.each([3, 5])("narration in the simple view with %i replicas", (count) =
   it.each([DESK, { width: 870, height: 574 }])(
     "numbers the terms in the logs without moving anything at $width x $height",
     (stage) => {
-      const [usual, told] = [computeFullLayout(stage, cast), computeFullLayout(stage, { ...cast, readsLogs: true })];
-      expect([usual.sizes.cellDigits, told.sizes.cellDigits]).toEqual([false, true]);
+      const [usual, told] = [
+        computeFullLayout(stage, cast),
+        computeFullLayout(stage, { ...cast, showsLogTerms: true }),
+      ];
+      expect([usual.sizes.showsCellDigits, told.sizes.showsCellDigits]).toEqual([false, true]);
       expect([findLayoutOverlaps(told), standsOf(told)]).toEqual([[], standsOf(usual)]);
     },
   );
 
   it.each([DESK, { width: 870, height: 574 }])("makes space for lost writes at $width x $height", (stage) => {
-    for (const loser of replicaIds(count)) {
-      const told = computeFullLayout(stage, { ...cast, readsLogs: true, loser });
+    for (const lossReplicaId of replicaIds(count)) {
+      const told = computeFullLayout(stage, { ...cast, showsLogTerms: true, lossReplicaId });
       const noted = told.replicas.filter(({ lossNote }) => lossNote !== undefined);
       // Five replicas fill the smaller stage, so a card may have to report its lost writes in its title.
-      if (stage === DESK || count === 3) expect(noted.map((replica) => replica.replicaId)).toEqual([loser]);
+      if (stage === DESK || count === 3) expect(noted.map((replica) => replica.replicaId)).toEqual([lossReplicaId]);
       expect([findLayoutOverlaps(told), standsOf(told)]).toEqual([[], standsOf(computeFullLayout(stage, cast))]);
     }
   });
@@ -313,14 +330,15 @@ it.each([PHONE, { width: 360, height: 245 }])(
   (stage) => {
     for (const count of caseCount(9, 4) === 9 ? COUNTS : [1, 3, 5, 9]) {
       const { replicas, clients } = computeFullLayout(stage, buildLayoutInput(count));
-      for (const { touch } of replicas) expect(2 * touch).toBeGreaterThanOrEqual(24);
-      for (const { a, b } of linesBetween(replicas)) expect(distance(a, b) - a.touch - b.touch).toBeGreaterThan(-0.001);
-      const touched = clients.map(({ pill, touch }) => inflateBox(pill, touch));
+      for (const { touchRadius } of replicas) expect(2 * touchRadius).toBeGreaterThanOrEqual(24);
+      for (const { a, b } of linesBetween(replicas))
+        expect(distance(a, b) - a.touchRadius - b.touchRadius).toBeGreaterThan(-0.001);
+      const touched = clients.map(({ clientBox, touchMargin }) => inflateBox(clientBox, touchMargin));
       for (const [at, box] of touched.entries()) {
         expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(24);
         for (const other of touched.slice(at + 1)) expect(overlapArea(box, other)).toBe(0);
         for (const replica of replicas)
-          expect(distanceToBox(replica, box)).toBeGreaterThanOrEqual(replica.touch - 0.001);
+          expect(distanceToBox(replica, box)).toBeGreaterThanOrEqual(replica.touchRadius - 0.001);
       }
     }
   },
@@ -331,7 +349,8 @@ it("keeps every replica on an extremely short stage, and every client at a heigh
     { name: "Ireland", replicas: replicaIds(2) },
     { name: "Sydney", replicas: [replicaId(3)] },
   ];
-  const gaps = [{ between: [0, 1], roundTrip: millis(254) }] as const;
-  const on = (height: number) => computeFullLayout({ width: 422, height }, { ...buildLayoutInput(3), regions, gaps });
+  const regionRoundTrips = [{ between: [0, 1], roundTrip: millis(254) }] as const;
+  const on = (height: number) =>
+    computeFullLayout({ width: 422, height }, { ...buildLayoutInput(3), regions, regionRoundTrips });
   expect([on(60).replicas.length, on(60).clients.length, on(1).replicas.length]).toEqual([3, 3, 3]);
 });

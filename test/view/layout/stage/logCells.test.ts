@@ -10,7 +10,7 @@ describe("log cells", () => {
   it("are adjacent when no entries are omitted", () => {
     const cells = layoutLogCells(whole, 20);
     expect(cells.lefts).toEqual([0, 20, 40, 60, 80, 100, 120, 140, 160, 180]);
-    expect(cells).toMatchObject({ cellWidth: 20, folds: [], folded: [] });
+    expect(cells).toMatchObject({ cellWidth: 20, foldCentres: [], cellsAfterFold: [] });
     expect(entryEndX(whole, cells, 35)).toBe(0);
     expect(entryEndX(whole, cells, 36)).toBe(20);
     expect(entryEndX(whole, cells, 45)).toBe(200);
@@ -21,21 +21,21 @@ describe("log cells", () => {
 
   it.each([20, 14, 12, 8, 5])("shrink from %i px to fit folds into the same total width", (width) => {
     const cells = layoutLogCells(folded, width);
-    expect(cells.folded).toEqual([3, 6]);
+    expect(cells.cellsAfterFold).toEqual([3, 6]);
     const last = cells.lefts.at(-1) ?? 0;
     expect(last + cells.cellWidth).toBeCloseTo(10 * width);
     expect(cells.cellWidth).toBeGreaterThan(width * 0.8);
-    for (const [fold, at] of cells.folded.entries()) {
+    for (const [fold, at] of cells.cellsAfterFold.entries()) {
       const [before, after] = [(cells.lefts[at - 1] ?? 0) + cells.cellWidth, cells.lefts[at] ?? 0];
-      expect(cells.folds[fold]).toBeGreaterThan(before);
-      expect(cells.folds[fold]).toBeLessThan(after);
+      expect(cells.foldCentres[fold]).toBeGreaterThan(before);
+      expect(cells.foldCentres[fold]).toBeLessThan(after);
     }
   });
 
   it("map an omitted index to its fold", () => {
     const cells = layoutLogCells(folded, 20);
-    expect(entryEndX(folded, cells, 120)).toBe(cells.folds[0]);
-    expect(entryCentreX(folded, cells, 200)).toBe(cells.folds[1]);
+    expect(entryEndX(folded, cells, 120)).toBe(cells.foldCentres[0]);
+    expect(entryCentreX(folded, cells, 200)).toBe(cells.foldCentres[1]);
     expect(entryEndX(folded, cells, 101)).toBe((cells.lefts[2] ?? 0) + cells.cellWidth);
   });
 

@@ -17,15 +17,15 @@ const r1 = replicaId(1);
 const CLUSTERS: Readonly<Record<string, (count: number, size: StageSize) => Partial<StageInput>>> = {
   "a plain ring": () => ({}),
   "a controller": (count, size) => ({ controller: placeController(size, count), inSync: replicaIds(count) }),
-  "a learner": () => ({ outside: [{ replicaId: replicaId(12), isSpent: false }], feeder: r1 }),
-  "a distant replica": () => ({ far: [{ replicaId: r1, distance: millis(40), step: 2 }] }),
-  "reserved places": (count) => ({ reserved: { initial: count, total: count + 1, announced: [] } }),
+  "a learner": () => ({ nonVoters: [{ replicaId: replicaId(12), isRetired: false }], catchUpSource: r1 }),
+  "a distant replica": () => ({ distantReplicas: [{ replicaId: r1, extraLatency: millis(40), step: 2 }] }),
+  "reserved places": (count) => ({ reservedPlaces: { initialCount: count, total: count + 1, announcedReplicas: [] } }),
   "two regions": (count) => ({
     regions: [
       { name: "east", replicas: [r1] },
       { name: "west", replicas: replicaIds(count).slice(1) },
     ].slice(0, count),
-    gaps: count > 1 ? [{ between: [0, 1], roundTrip: millis(70) }] : [],
+    regionRoundTrips: count > 1 ? [{ between: [0, 1], roundTrip: millis(70) }] : [],
   }),
 };
 
@@ -38,14 +38,14 @@ const cases = fc.integer({ min: 1, max: 9 }).chain((count) => {
     size: fc.record({ width: fc.integer({ min: 320, max: 1_300 }), height: fc.integer({ min: 160, max: 890 }) }),
     side: some,
     isHealed: fc.boolean(),
-    faults: fc.record({ faulty: some, loser: one, feeder: one, readsLogs: fc.boolean() }),
+    faults: fc.record({ faultyIds: some, lossReplicaId: one, catchUpSource: one, showsLogTerms: fc.boolean() }),
   });
 });
 
 function listPlaces(size: StageSize, input: StageInput): readonly unknown[] {
   const { replicas, sizes, controller } = computeFullLayout(size, input);
   // A card includes the position of its replica.
-  return [replicas.map(({ card }) => card), { ...sizes, cellDigits: false }, controller];
+  return [replicas.map(({ card }) => card), { ...sizes, showsCellDigits: false }, controller];
 }
 
 const SCOPES: readonly StageScope[] = ["plain", "all", "presented"];
@@ -55,7 +55,7 @@ it.each(Object.entries(CLUSTERS))("keeps replicas and cards in place during faul
     const staysInPlace = fc.property(cases, ({ count, clients, size, side, isHealed, faults }) => {
       const healthy = { ...buildLayoutInput(count, clients, scope), ...buildParts(count, size) };
       const { groups } = withPartition(healthy, [side, healthy.ring.filter((id) => !side.includes(id))]);
-      const partition = isHealed ? { healed: groups } : { groups };
+      const partition = isHealed ? { healedGroups: groups } : { groups };
       const failing = { ...healthy, ...faults, ...partition, ...(healthy.controller && { inSync: side }) };
       const before = listPlaces(size, healthy);
       // Lay out another cluster in between, so that remembering the last layout is not enough to pass.

@@ -9,10 +9,10 @@ interface Sample {
   readonly row: readonly number[];
 }
 
-const rowOf = ({ row }: Sample) => row;
+const replicaValuesOf = ({ row }: Sample) => row;
 const all = (samples: readonly Sample[]) => ({ samples, from: 0, to: samples.length });
-const highest = { rowOf, keeps: "highest" } as const;
-const lowest = { rowOf, keeps: "lowest" } as const;
+const highest = { replicaValuesOf, extreme: "highest" } as const;
+const lowest = { replicaValuesOf, extreme: "lowest" } as const;
 
 describe("the columns of a lane", () => {
   it("keep the highest value in each pixel that has a sample", () => {

@@ -233,12 +233,12 @@ describe("the lanes", () => {
   const sample = (at: number, ...lag: readonly number[]): LagSample => ({ at: millis(at), lag, queueDepth: lag });
 
   it("finds the highest value, ignoring replicas that are down", () => {
-    expect(highestReplicaValue([Number.NaN, 5, 9, 2])).toEqual({ value: 9, slot: 2 });
+    expect(highestReplicaValue([Number.NaN, 5, 9, 2])).toEqual({ value: 9, replicaIndex: 2 });
     expect(highestReplicaValue([Number.NaN])).toBeUndefined();
   });
 
   it("finds the lowest value, and picks the tightest recall scale", () => {
-    expect(lowestReplicaValue([1, Number.NaN, 0.8, 0.9])).toEqual({ value: 0.8, slot: 2 });
+    expect(lowestReplicaValue([1, Number.NaN, 0.8, 0.9])).toEqual({ value: 0.8, replicaIndex: 2 });
     expect(lowestReplicaValue([Number.NaN])).toBeUndefined();
     expect([1, 0.95, 0.9, 0.89, 0.6, 0.5, 0.2, 0].map(recallFloor)).toEqual([0.9, 0.9, 0.9, 0.75, 0.5, 0.5, 0, 0]);
   });
@@ -272,7 +272,7 @@ describe("marks", () => {
 
   it("are grouped when they would overlap, represented by the most important", () => {
     const clusters = clusterMarks(marks, 5, ({ at }) => -at);
-    expect(clusters.map((cluster) => [cluster.chief.at, cluster.marks.length])).toEqual([
+    expect(clusters.map((cluster) => [cluster.mainMark.at, cluster.marks.length])).toEqual([
       [12, 2],
       [33, 3],
       [80, 1],
@@ -311,7 +311,7 @@ it("gathers a series of markers into one group, even across another marker", () 
     marks,
     10,
     () => 0,
-    ({ kind }, { chief }) => kind === "lost" && chief.kind === "lost",
+    ({ kind }, { mainMark }) => kind === "lost" && mainMark.kind === "lost",
   );
   expect(clusters.map((cluster) => cluster.marks.map(({ at }) => at))).toEqual([[0, 100, 300], [200]]);
 });

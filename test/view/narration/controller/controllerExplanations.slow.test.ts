@@ -1,6 +1,6 @@
 // Checks the events and "Why?" explanations of real runs with a controller.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { WrittenChronicle } from "../../../../src/model/history/chronicleJob.ts";
 import { explain } from "../../../../src/model/history/explain.ts";
@@ -22,7 +22,7 @@ type Fact = ClusterEvent["fact"];
 const context = { leaderships: [], hasController: true };
 
 function explainFact(chronicle: WrittenChronicle, { at, sequence }: ClusterEvent) {
-  return present(explain(chronicle, { kind: "fact", at, sequence }), "an explanation").explanation;
+  return assertDefined(explain(chronicle, { kind: "fact", at, sequence }), "an explanation").explanation;
 }
 
 /** The paragraph for the first matching fact after the first second. */
@@ -31,7 +31,7 @@ function why(wanted: Fact["kind"] | ((fact: Fact) => boolean), ...run: Parameter
   const event = chronicle.events
     .flatMap(({ facts }) => facts)
     .find(({ at, fact }) => at >= seconds(1) && (typeof wanted === "string" ? fact.kind === wanted : wanted(fact)));
-  return formatExplanation(explainFact(chronicle, present(event, "the fact")), context);
+  return formatExplanation(explainFact(chronicle, assertDefined(event, "the fact")), context);
 }
 
 const fault = (name: string, replica: string, more: object = {}) => ({ at: "1s", do: name, replica, ...more });
@@ -153,7 +153,7 @@ describe("an explanation with a controller", () => {
 const RAFT_TERMS = /\b(vot(e|ing)|majorit|candidate|(?<!unclean )elect(s|ed|ing|ions?)?\b)/i;
 
 function listSteps(reason: Reason): readonly Reason[] {
-  return [reason, ...reason.because.flatMap(listSteps)];
+  return [reason, ...reason.causes.flatMap(listSteps)];
 }
 
 it.each(Array.from({ length: caseCount(40, 7) }, (_, seed) => seed))(

@@ -86,7 +86,7 @@ describe("stories with a controller", () => {
 
   it.each([
     ["step", /^r1 is back and is the leader again/],
-    ["more", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
+    ["secondaryButton", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
   ] as const)("offer two ways out when only a stale replica is left: %s", (button, outcome) => {
     const { give, press } = start({});
     give(kill(r2));
@@ -100,7 +100,7 @@ describe("stories with a controller", () => {
     const { give } = start({}, { replicaCount: 3 });
     for (const id of [r2, replicaId(3), r1]) give(kill(id));
     give({ kind: "restart", replicaId: r2 });
-    expect(give({ kind: "restart", replicaId: replicaId(3) }).more?.label).toBe("Promote r3");
+    expect(give({ kind: "restart", replicaId: replicaId(3) }).secondaryButton?.label).toBe("Promote r3");
   });
 
   it.each([
@@ -126,7 +126,7 @@ it("predicts that a linearizable read waits for the in-sync set, and only for th
 it("predicts the effect of a membership change on the in-sync set", () => {
   const { run, store, give } = start({});
   const predict = () =>
-    describeMembershipImpact(run.state.config.cluster, store.getState(), { joining: 1, leaving: [] });
+    describeMembershipImpact(run.state.config.cluster, store.getState(), { joiningCount: 1, leavingIds: [] });
   expect(predict()).toBe("In-sync set: up to 3 of 3.");
   give({ kind: "crashController" });
   expect(predict()).toBe("Waits until a leader reaches the controller.");

@@ -1,6 +1,6 @@
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { type Address, replicaId } from "../../../../src/base/ids.ts";
-import { between, micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
+import { micros, millis, seconds, timeBetween, ZERO } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
 import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
@@ -61,9 +61,9 @@ export function start(options: Options, cluster: Partial<ClusterConfig> = {}, se
     return narrated.storyAfter(span);
   };
   const press = (button: StoryButton | undefined, span = seconds(2)): Story => {
-    const { action } = present(button, "a button");
+    const { action } = assertDefined(button, "a button");
     if (action.kind === "skip")
-      return narrated.storyAfter(between(run.at, findSkipTarget(run.state.config, action.countdown)));
+      return narrated.storyAfter(timeBetween(run.at, findSkipTarget(run.state.config, action.countdown)));
     if (action.kind === "give")
       for (const command of action.commands) if (command.kind !== "nextMessage") narrated.give(command);
     return narrated.storyAfter(span);

@@ -1,6 +1,6 @@
 // How the event feed groups related events into rows.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { logIndex, type ReplicaId, replicaId, term } from "../../../../src/base/ids.ts";
 import { type Micros, seconds, ZERO } from "../../../../src/base/units.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
@@ -96,7 +96,7 @@ describe("writes with an unknown outcome", () => {
 
   it("are split at the playhead", () => {
     const events = [unknown(1), unknown(2), unknown(3)];
-    const rows = buildFeedRows(events, { fact: present(events[1], "the second").sequence });
+    const rows = buildFeedRows(events, { lastEventSequence: assertDefined(events[1], "the second").sequence });
     expect(rows.map((row) => describeFeedRow(row, context))).toEqual([
       "c1 was not told whether 2 writes took effect: outcome unknown",
       one,
@@ -108,8 +108,8 @@ describe("the visible rows", () => {
   const events = [...Array.from({ length: 9 }, () => done({ kind: "heal" })), ...lossesOf(3)];
   const rows = buildFeedRows(events);
   const sequences = (fact: number | undefined) => {
-    const { shown, older, newer } = sliceRowsAround(rows, fact, 4);
-    return { first: shown.map((row) => events.indexOf(getRowBounds(row).first)), older, newer };
+    const { visibleRows, older, newer } = sliceRowsAround(rows, fact, 4);
+    return { first: visibleRows.map((row) => events.indexOf(getRowBounds(row).first)), older, newer };
   };
 
   it("are the newest at the end of the run, and otherwise surround the playhead", () => {

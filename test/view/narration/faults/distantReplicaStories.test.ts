@@ -1,6 +1,6 @@
 // Stories about distant replicas are true under random faults in every mode, and report measured latencies.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
@@ -91,7 +91,7 @@ function createStoryRun(mode: ReplicationMode) {
     for (const command of commands) run.command(command);
     run.runFor(seconds(time));
     const frame = captureRunFrame(run);
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
     return selectStory(store.getState());
   };
   after(3.1);
@@ -127,7 +127,7 @@ it("explains an election stalled by distance, and its button resolves it", () =>
   const story = after(3, away(replicaId(2), 80), away(r3, 80), { kind: "crash", replicaId: r1 });
   expect(story.reason).toBe("Votes travel so far that a candidate may time out before they arrive.");
   expect(findFalseSentences([...DISTANCE_CLAIMS, ...LEADER_BASED_CLAIMS], new ClusterOracle(run), story)).toEqual([]);
-  const { action } = present(story.step, "a button");
+  const { action } = assertDefined(story.step, "a button");
   after(2, ...(action.kind === "give" ? action.commands.filter((one) => one.kind !== "nextMessage") : []));
   expect(new ClusterOracle(run).leaders).toHaveLength(1);
 });

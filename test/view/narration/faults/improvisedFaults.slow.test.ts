@@ -1,6 +1,6 @@
 // Checks the stories under the faults that a lecturer combines by hand: any cut, slow replicas, removals and switches.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, type ReplicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
@@ -12,7 +12,7 @@ import { LEADERLESS_CLAIMS } from "../../../support/leaderlessClaims.ts";
 import { checkNarration, type NarrationScenario } from "../../../support/narrationChecker.ts";
 
 function improvise(rng: RngState, ids: readonly ReplicaId[]): readonly Command[] {
-  const pick = <T>(choices: readonly T[]) => present(choices[nextBelow(rng, choices.length)], "a choice");
+  const pick = <T>(choices: readonly T[]) => assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
   const everyone = [...ids, ...clientIds(3)];
   const sideCount = pick([2, 2, 3]);
   const sides = everyone.map(() => nextBelow(rng, sideCount));

@@ -1,6 +1,6 @@
 // Every entry of the replica and link menus that changes the cluster also changes the headline, to a true one.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { type Address, clientId, replicaId } from "../../../../src/base/ids.ts";
 import { nextChance } from "../../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
@@ -36,7 +36,7 @@ const NO_FAULTS: readonly string[] = [
 
 function listFaults(entries: readonly MenuEntry[]): readonly MenuEntry[] {
   return entries
-    .filter(({ id, unavailable }) => unavailable === undefined && !NO_FAULTS.includes(id))
+    .filter(({ id, unavailableReason }) => unavailableReason === undefined && !NO_FAULTS.includes(id))
     .flatMap((entry) => (entry.choices ? listFaults(entry.choices) : entry));
 }
 
@@ -60,7 +60,7 @@ describe.each(MODES)("in %s mode", (mode) => {
     expect(faults.length).toBeGreaterThan(5);
     for (const { name, perform } of faults) {
       const page = new MenuRun(config);
-      await present(perform, name)(page.services);
+      await assertDefined(perform, name)(page.services);
       // An idle link has no next message, and a notice says so.
       if (page.rejections.some(({ field }) => field === "flight")) continue;
       for (const span of [millis(300), seconds(1.5)]) {

@@ -1,6 +1,6 @@
 // A region's menu, and the story after each of its actions, checked against what happens to writes.
 import { beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
@@ -18,12 +18,12 @@ function start(cluster: Partial<ClusterConfig>, draft = TWO) {
   const listAvailable = (region: string) =>
     buildRegionMenu(region, page.store.getState())
       .flat()
-      .filter(({ unavailable }) => unavailable === undefined);
+      .filter(({ unavailableReason }) => unavailableReason === undefined);
   return {
     page,
     offered: (region: string) => listAvailable(region).map(({ name }) => name),
     choose: async (action: string, region: string) => {
-      await present(listAvailable(region).find(({ name }) => name === action)?.perform, action)(page.services);
+      await assertDefined(listAvailable(region).find(({ name }) => name === action)?.perform, action)(page.services);
       expect(page.rejections).toEqual([]);
       return page.storyAfter(seconds(8));
     },
@@ -62,7 +62,7 @@ it("reconnects two regions from either side", async () => {
   const { page, choose } = start({});
   expect((await choose("Isolate", "Virginia")).sentence).toBe("Ireland is isolated from Virginia. Writes continue.");
   await choose("Restore", "Ireland");
-  expect(page.store.getState().cuts).toEqual([]);
+  expect(page.store.getState().disconnectedLinks).toEqual([]);
 });
 
 it("isolates and restores one of three regions without changing the others", async () => {

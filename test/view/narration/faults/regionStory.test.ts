@@ -21,7 +21,7 @@ function told(config: RunConfig, leader = r1) {
   const others = [r1, r2, r3].filter((id) => id !== leader);
   const replicas = [r1, r2, r3].map((id) => aReplica(id, id === leader ? { status: leading(others) } : {}));
   const frame = aFrame({ config, replicas });
-  createFrameApplier(store)({ ...frame, frame, cut: undefined });
+  createFrameApplier(store)({ ...frame, frame, branchPoint: undefined });
   return selectStory(store.getState());
 }
 

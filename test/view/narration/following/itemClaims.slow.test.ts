@@ -1,6 +1,6 @@
 // Follows a product through random writes, reads and faults, and checks everything that the page would say about it.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import type { UserCommand } from "../../../../src/model/protocol/commands.ts";
 import { isLongSuite } from "../../../support/cases.ts";
@@ -52,7 +52,7 @@ function pickFault(pick: Pick, replicas: number): UserCommand {
 async function startOracle(walk: ItemWalk) {
   const oracle = createItemOracle((await walk.session.inputs()).inputs, PRODUCT, walk.item.shard);
   const catchUp = async () => {
-    const { inputs, at, events } = await walk.session.ask("progress");
+    const { inputs, at, events } = await walk.session.query("progress");
     const hash = walk.store.getState().runHash;
     expect(oracle.moveTo(inputs, { at, events, hash })).toBe(hash);
   };
@@ -61,7 +61,7 @@ async function startOracle(walk: ItemWalk) {
 
 describe.each(Object.entries(CLUSTERS))("a followed product with %s", (name, scenario) => {
   const allSeeds = Array.from({ length: 30 }, (_, at) => 100 * name.length + at);
-  const seeds = isLongSuite ? allSeeds : present(CHOSEN_SEEDS[name], `seeds for ${name}`);
+  const seeds = isLongSuite ? allSeeds : assertDefined(CHOSEN_SEEDS[name], `seeds for ${name}`);
   it.each(seeds)("has true labels and captions, and steps that Back reverses (seed %i)", async (seed) => {
     const pick = createPicker(seed);
     const replicas = pick(3, 5);

@@ -121,7 +121,7 @@ describe("the guarantee summary", () => {
     const counters = { ...calmCounters, acknowledgedWritesLost: 2 };
     expect(summarizeGuarantees({ counters, verdicts: [], doomedWrites: 5 })).toMatchObject({
       sentence: "7 acknowledged writes lost",
-      short: "7 lost",
+      shortText: "7 lost",
     });
   });
 });

@@ -1,7 +1,7 @@
 // The inspector's text for the messages and replicas of real runs, compared with the frames and with what happens next.
 
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { nameOf } from "../../../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -54,7 +54,7 @@ async function openRun(scenario: object): Promise<{ session: HostedSession; mess
   await session.pause();
   await session.open(compileInputs({ seed: 1, ...scenario }), END);
   if ("shards" in scenario) await session.showShard(1);
-  const { messages } = await session.ask("chronicle", { from: ZERO, to: END, limit: 50_000 });
+  const { messages } = await session.query("chronicle", { from: ZERO, to: END, limit: 50_000 });
   return { session, messages: messages.filter(({ arrivesAt }) => arrivesAt < END) };
 }
 
@@ -81,13 +81,15 @@ function expectTrueFields({ fields }: MessageText, { content, to }: ChronicleMes
 }
 
 async function expectTrueReplicas(session: HostedSession, { replicas }: Frame): Promise<void> {
-  for (const { replicaId, alive, status, lastLogIndex, lastLogTerm, queueDepth, peer } of replicas) {
-    const inspection = await session.ask("inspect", { kind: "replica", replicaId });
+  for (const { replicaId, alive, status, lastLogIndex, lastLogTerm, queueDepth, leaderless } of replicas) {
+    const inspection = await session.query("inspect", { kind: "replica", replicaId });
     const { title, facts, tables } = describeReplica(inspection);
     expect(title === `${nameOf(replicaId)}, down`).toBe(!alive);
-    expect(new Map(facts).get("currentTerm")).toBe(peer ? undefined : status.currentTerm);
-    expect(new Map(facts).get("commitIndex")).toBe(peer || !alive ? undefined : status.commitIndex);
-    expect(inspection.replica?.queue.total).toBe(peer?.hints.reduce((sum, { count }) => sum + count, 0) ?? queueDepth);
+    expect(new Map(facts).get("currentTerm")).toBe(leaderless ? undefined : status.currentTerm);
+    expect(new Map(facts).get("commitIndex")).toBe(leaderless || !alive ? undefined : status.commitIndex);
+    expect(inspection.replica?.queue.total).toBe(
+      leaderless?.hints.reduce((sum, { count }) => sum + count, 0) ?? queueDepth,
+    );
     const last = tables.find((table) => table.title.startsWith("Last log"))?.rows[0];
     if (last) expect(last.slice(0, 2)).toEqual([lastLogIndex, lastLogTerm]);
   }
@@ -99,7 +101,7 @@ describe("the inspector", () => {
     const inspected: string[] = [];
     for (const scenario of SCENARIOS) {
       const { session, messages } = await openRun(scenario);
-      const before = await session.ask("hashNow");
+      const before = await session.query("hashNow");
       const samples = new Map(messages.map((one) => [`${one.content.kind} ${one.shape} ${!one.lost}`, one]));
       // Only the long suite inspects a message that an earlier scenario had too.
       for (const key of isLongSuite ? [] : inspected) samples.delete(key);
@@ -119,7 +121,7 @@ describe("the inspector", () => {
       await session.seek(END);
       for (const message of samples.values())
         expect((await readText(session, message)).status).toMatch(message.lost ? /^It was lost/ : /^It arrived/);
-      expect(await session.ask("hashNow")).toEqual(before);
+      expect(await session.query("hashNow")).toEqual(before);
     }
     expect([...kinds].sort()).toEqual(Object.keys(MESSAGE_KINDS).sort());
   });
@@ -135,11 +137,11 @@ describe("the inspector", () => {
     );
     expect(replies[0]?.shape).toBe("refused");
     for (const reply of replies.slice(0, 8)) {
-      const request = present(
+      const request = assertDefined(
         messages.find(({ arrivedIn }) => arrivedIn === reply.sentIn),
         "the request",
       );
-      await session.seek({ shard: 0, event: present(request.arrivedIn, "its arrival") - 1 });
+      await session.seek({ shard: 0, event: assertDefined(request.arrivedIn, "its arrival") - 1 });
       const [, sent, own] =
         (await readText(session, request)).fields?.rows.find(([name]) => name === "prevLogTerm") ?? [];
       expect(sent === own).toBe(reply.shape === "accepted");
@@ -154,7 +156,7 @@ describe("the inspector", () => {
     [{ checkQuorum: true }, /ignores the request/],
   ])("states the voting rule under %o", async (rules, expected) => {
     const { session, messages } = await openRun({ ...RAFT, cluster: { leader: "r1", rules } });
-    const request = present(
+    const request = assertDefined(
       messages.find(({ shape, lost }) => shape === "voteRequest" && !lost),
       "a vote request",
     );
@@ -163,7 +165,7 @@ describe("the inspector", () => {
 
   it("follows a message through a delay, a rewind and a branch that reuses its id", async () => {
     const { session, messages } = await openRun(RAFT);
-    const request = present(
+    const request = assertDefined(
       messages.find(({ shape, to }) => shape === "voteRequest" && to === r1),
       "a vote request",
     );

@@ -1,6 +1,6 @@
 // Checks each description of a conflict rule's outcome against a run that heals under that rule.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -52,24 +52,24 @@ function readAll(begin: () => Run, most: number) {
     const run = begin();
     const conflicts = conflictsIn(run.state)
       .items.slice(0, most)
-      .map(({ id }) => present(conflictsIn(run.state, id).shown, "a conflict"));
+      .map(({ id }) => assertDefined(conflictsIn(run.state, id).selected, "a conflict"));
     healWithRule(run, rule);
     for (const conflict of conflicts) {
       const sides = nameConflictSides(
         conflict.texts.map(({ writer }) => writer),
         run.state.config.cluster,
       );
-      const outcome = present(
+      const outcome = assertDefined(
         conflict.outcomes.find((one) => one.rule === rule),
         "an outcome",
       );
       const sentence = describeRuleOutcome(conflict, outcome, sides);
       const found = conflict.texts.map(({ version, client }) => {
-        const { stored } = present(
+        const { stored } = assertDefined(
           conflict.versions.find((one) => one.stored.version === version),
           "the version",
         );
-        const asked = present(stored.item, "its text").embedding;
+        const asked = assertDefined(stored.item, "its text").embedding;
         return searchAsClient(run, client, asked).find(({ id }) => id === conflict.id);
       });
       const claim = CLAIMS.find(([pattern]) => pattern.test(sentence));
@@ -101,7 +101,7 @@ describe("the outcome of a conflict", () => {
     const before = { modelVersion, config, commands: commands.filter(({ at }) => at < seconds(6)) };
     const begin = () => {
       const run = replay(before, datasetByName("products"), seconds(6));
-      run.take({ command: { kind: "setRates", rates: NO_RATES } });
+      run.applyCommand({ command: { kind: "setRates", rates: NO_RATES } });
       return run;
     };
     const { said, wrong } = readAll(begin, 1);
@@ -112,7 +112,7 @@ describe("the outcome of a conflict", () => {
 
 describe("a conflict's summary", () => {
   it("mentions a delete only if there was one", () => {
-    const conflict = present(conflictsIn(runWithConflictingWrites(1).state).shown, "a conflict");
+    const conflict = assertDefined(conflictsIn(runWithConflictingWrites(1).state).selected, "a conflict");
     expect(describeConflictKind(conflict)).toBe("two versions");
     const [first, ...others] = conflict.versions;
     if (first === undefined) throw new Error("a conflict has versions");

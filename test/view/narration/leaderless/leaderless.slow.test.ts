@@ -1,6 +1,6 @@
 // Checks every story of a leaderless cluster against the model's own state under random faults.
 import { beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, majorityOf, replicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
@@ -46,7 +46,7 @@ function regionalSetting(rng: RngState): Command {
   const settings = {
     ...DEFAULT_LEADERLESS,
     askBeforeWriting: nextChance(rng, 0.5),
-    conflictRule: nextChance(rng, 0.6) ? "lastWrite" : present(RULES[nextBelow(rng, 4)], "a rule"),
+    conflictRule: nextChance(rng, 0.6) ? "lastWrite" : assertDefined(RULES[nextBelow(rng, 4)], "a rule"),
     quorumOf: nextChance(rng, 0.6) ? "region" : "all",
   } as const;
   return { kind: "setLeaderless", settings };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
 import { seconds } from "../../../../src/base/units.ts";
@@ -101,8 +101,8 @@ describe.each([
     expect(tell(narrated, 15, act("crash", 1))).toMatch(/the metadata needs .1.*no other node.*Restart .1/);
     expect(tell(narrated, 5, act("restart", 1))).not.toMatch(/refused/);
     expect(tell(narrated, 15, act("crash", 2), act("crash", 3))).not.toMatch(/refused|stopped/);
-    for (const { strength } of narrated.store.getState().sharded?.shards ?? [])
-      expect(strength).toEqual({ voters: 3, together: 1, needed: 1 });
+    for (const { quorumHealth } of narrated.store.getState().sharded?.shards ?? [])
+      expect(quorumHealth).toEqual({ voters: 3, connectedVoters: 1, requiredVoters: 1 });
   });
 
   const settings = [
@@ -132,7 +132,7 @@ describe.each([
         const told = tell(
           narrated,
           0.7 + nextBelow(rng, 8),
-          present(commands[nextBelow(rng, commands.length)], "a command"),
+          assertDefined(commands[nextBelow(rng, commands.length)], "a command"),
         );
         expect(told).not.toMatch(/controller|undefined|leave out {2}|There is no leader|replicas are holding/);
         if (!/^(Writes are refused|Writes have stopped|No shard can)/.test(told)) continue;
@@ -148,7 +148,7 @@ it("says on a receipt why the write was refused", () => {
   tell(narrated, 1, createKillCommand(replicaId(1)), {
     kind: "write",
     client: clientId(2),
-    draft: { kind: "delete", id: present(tinyDataset.items[0], "an item").id },
+    draft: { kind: "delete", id: assertDefined(tinyDataset.items[0], "an item").id },
   });
   expect(narrated.store.getState().receipts.map((one) => describeReceiptOutcome(one))).toEqual([
     "refused without the metadata's leader: nothing was written",
@@ -158,27 +158,27 @@ it("says on a receipt why the write was refused", () => {
 it("predicts and explains that a minority cannot write, even with W = 1", () => {
   const narrated = start({ writeQuorum: 1 });
   const { config, replicas } = narrated.store.getState();
-  const { cluster } = present(config, "a configuration");
+  const { cluster } = assertDefined(config, "a configuration");
   const side = [replicaId(3), clientId(3)];
   expect(describePartitionSide(side, cluster, replicas)).toContain("without a majority for the metadata");
   expect(tell(narrated, 3, { kind: "partition", groups: [side] })).toContain("r3 refuses writes, because");
-  const { shards } = present(start({}, { count: 3, machines: 5 }).store.getState().sharded, "shards");
+  const { shards } = assertDefined(start({}, { count: 3, machines: 5 }).store.getState().sharded, "shards");
   expect(findWritableShards(cluster, shards, [1, 2].map(replicaId))).toEqual([]);
   expect(findWritableShards(cluster, shards, [3, 4, 5].map(replicaId))).toEqual(["A", "B", "C"]);
 });
 
 it("previews the death of the metadata's leader", () => {
   const narrated = start({}, SHARDS);
-  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(1) } });
+  narrated.store.patchState({ previewedChange: { kind: "dies", machine: replicaId(1) } });
   expect(tell(narrated, 0)).toMatch(/writes to 3 shards pause.*metadata needs a new leader/);
-  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(2) } });
+  narrated.store.patchState({ previewedChange: { kind: "dies", machine: replicaId(2) } });
   expect(tell(narrated, 0)).toContain("all shards stay available");
 });
 
 it("reveals a shard that searches leave out", () => {
   const narrated = start({ replicas: 1 }, SHARDS);
   expect(tell(narrated, 10, act("crash", 3))).toMatch(/^Searches silently leave out shard C\./);
-  const answer = present(narrated.store.getState().sharded?.answers.at(-1), "an answer");
+  const answer = assertDefined(narrated.store.getState().sharded?.answers.at(-1), "an answer");
   expect(describeMergedAnswerQuality(answer)).toBe("2 of 3 shards, C silently left out");
 });
 
@@ -197,12 +197,12 @@ it("forgets a first leader that a smaller cluster lacks", () => {
 
 it("predicts that only the side of the only voter can write", () => {
   const { config, replicas } = start({ metadata: { voters: 1 } }).store.getState();
-  const { cluster } = present(config, "a configuration");
+  const { cluster } = assertDefined(config, "a configuration");
   expect(describePartitionSide([replicaId(1)], cluster, replicas)).toContain("can write and search");
   expect(describePartitionSide([2, 3].map(replicaId), cluster, replicas)).toContain("refuses writes");
   const narrated = start({ metadata: { voters: 1 } }, SHARDS);
-  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(1) } });
+  narrated.store.patchState({ previewedChange: { kind: "dies", machine: replicaId(1) } });
   expect(tell(narrated, 0)).toContain("would have no majority");
-  narrated.store.patchState({ previewedChange: { what: "dies", machine: replicaId(2) } });
+  narrated.store.patchState({ previewedChange: { kind: "dies", machine: replicaId(2) } });
   expect(tell(narrated, 0)).toContain("all shards stay available");
 });

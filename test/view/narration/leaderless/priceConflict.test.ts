@@ -1,6 +1,6 @@
 // Two prices of one product conflict although their vectors are equal.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { itemIdOf } from "../../../../src/model/leaderless/versionStore.ts";
@@ -16,7 +16,7 @@ import { PRICED_PRODUCT, runPriceConflict } from "../../../support/priceConflict
 function heal(run: InlineRun): PartitionConflict {
   run.command({ kind: "heal" });
   run.runFor(seconds(2));
-  return present(monitorOf(run.state).conflict, "a conflict");
+  return assertDefined(monitorOf(run.state).conflict, "a conflict");
 }
 
 it.each([
@@ -26,8 +26,8 @@ it.each([
   ["newestModel", [9900], "Customers see the later price, €99.", "€99 wins, and €10 is hidden."],
 ] as const)("names the price that remains under %s, and counts no lost write", (conflictRule, cents, story, column) => {
   const run = runPriceConflict({ conflictRule });
-  const shown = present(conflictsIn(run.state).shown, "a conflict");
-  const outcome = present(
+  const shown = assertDefined(conflictsIn(run.state).selected, "a conflict");
+  const outcome = assertDefined(
     shown.outcomes.find(({ rule }) => rule === conflictRule),
     "an outcome",
   );
@@ -47,15 +47,15 @@ it("marks both prices on the timeline", () => {
   const run = runPriceConflict();
   const { marks } = addConflictMarks(EMPTY_LANES, heal(run), monitorOf(run.state).outbox.events);
   expect(marks.map(({ label }) => label)).toEqual(["€10", "€99"]);
-  expect(marks[1]?.words).toBe(
+  expect(marks[1]?.description).toBe(
     "r3 accepted €99 from c3, and the other side wrote €10. If the last write wins, €10 is discarded",
   );
 });
 
 it("prefers the user's conflict to the workload's", () => {
   const run = runPriceConflict({}, 150);
-  const { items, shown } = conflictsIn(run.state);
+  const { items, selected } = conflictsIn(run.state);
   expect(items.length).toBeGreaterThan(1);
-  expect(shown?.id).toBe(PRICED_PRODUCT.id);
+  expect(selected?.id).toBe(PRICED_PRODUCT.id);
   expect(heal(run).id).toBe(PRICED_PRODUCT.id);
 });

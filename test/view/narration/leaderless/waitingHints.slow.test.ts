@@ -45,7 +45,7 @@ it("promises no hints to a replica that has lost its disk", () => {
   expect(narrated.storyAfter(seconds(5))).toMatchObject(story);
   narrated.give({ kind: "cut", from: clientId(1), to: replicaId(3) });
   expect(narrated.storyAfter(seconds(3))).toMatchObject(story);
-  expect(narrated.store.getState().cuts).not.toEqual([]);
+  expect(narrated.store.getState().disconnectedLinks).not.toEqual([]);
   narrated.give({ kind: "cut", from: replicaId(2), to: replicaId(3) });
   expect(narrated.storyAfter(seconds(0.05))).toMatchObject(story);
 });

@@ -1,7 +1,7 @@
 // "Slow down" builds a backlog that a search can show, and "Restore normal speed" clears it, all without an election.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
@@ -31,13 +31,13 @@ async function readSearchStory({ run, store }: MenuRun): Promise<Story> {
   const { config } = run.state;
   const stores: SearchableRun = {
     isExact: true,
-    look: async (id, name, ...about) => queryReplica(present(run.replicas.get(id), "a replica"), name, ...about),
+    query: async (id, name, ...about) => queryReplica(assertDefined(run.replicas.get(id), "a replica"), name, ...about),
   };
-  const comparison = await compareSearch(run.state, stores, present(state.query.vector, "a query"), 5);
-  const watching = derivePreview(present(state.search, "an open search"), comparison, {
+  const comparison = await compareSearch(run.state, stores, assertDefined(state.query.vector, "a query"), 5);
+  const watching = derivePreview(assertDefined(state.search, "an open search"), comparison, {
     ...state,
     config,
-    policy: undefined,
+    prediction: undefined,
   });
   return narratePreview(createStoryContext(state, config), watching);
 }
@@ -83,14 +83,14 @@ describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (
   it.each([r3, r4])("a search on r%i is stale until its speed is restored", async (id) => {
     const page = await slowDown(id);
     const stale = /^Slow r\d lacks \d+ writes/;
-    await performStoryAction(page.services, present(page.storyAfter(seconds(5)).step, "a button").action);
+    await performStoryAction(page.services, assertDefined(page.storyAfter(seconds(5)).step, "a button").action);
     expect((await readSearchStory(page)).sentence).toMatch(stale);
     page.storyAfter(seconds(15));
     await page.choose(id, "Search here");
     const { sentence, reason, step } = await readSearchStory(page);
     expect(sentence).toMatch(stale);
     expect(reason.includes("merges the results of three replicas")).toBe(mode === "leaderless");
-    await performStoryAction(page.services, present(step, "a button").action);
+    await performStoryAction(page.services, assertDefined(step, "a button").action);
     page.storyAfter(seconds(3));
     expect((await readSearchStory(page)).sentence).toBe(`r${id} is at normal speed and has caught up.`);
   });

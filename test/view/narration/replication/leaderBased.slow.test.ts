@@ -1,7 +1,7 @@
 // Parses every story shown under random faults and checks it against the model's own state, rather than the view state
 // that produced it.
 import { beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, majorityOf, nameOf, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
@@ -34,7 +34,10 @@ const RULES: readonly (keyof Rules)[] = [
   "logUpToDateCheck",
 ];
 
-const setMode = (rng: RngState): Command => ({ kind: "setMode", mode: present(MODES[nextBelow(rng, 3)], "a mode") });
+const setMode = (rng: RngState): Command => ({
+  kind: "setMode",
+  mode: assertDefined(MODES[nextBelow(rng, 3)], "a mode"),
+});
 
 function readingOf(
   replicaCount: number,
@@ -58,20 +61,20 @@ const RANDOM_FAULTS: RandomFaultPlan = { fault: { kind: "crash" }, every: second
 
 /** Promotes a random replica without an election. */
 function promoting(rng: RngState): Command {
-  return { kind: "promote", replicaId: present(replicaIds(3)[nextBelow(rng, 3)], "a replica") };
+  return { kind: "promote", replicaId: assertDefined(replicaIds(3)[nextBelow(rng, 3)], "a replica") };
 }
 
 /** Randomly toggles safety rules, promotes a replica, changes quorums or starts random faults. */
 function wildSetting(rng: RngState): Command {
   const choices: readonly Command[] = [
     setMode(rng),
-    { kind: "setRule", rule: present(RULES[nextBelow(rng, RULES.length)], "a rule"), on: nextChance(rng, 0.3) },
+    { kind: "setRule", rule: assertDefined(RULES[nextBelow(rng, RULES.length)], "a rule"), on: nextChance(rng, 0.3) },
     promoting(rng),
     { kind: "setDegrade", synchronousDegrades: nextChance(rng, 0.5) },
     { kind: "setQuorum", writeQuorum: 1 + nextBelow(rng, 4), readQuorum: 2 },
     { kind: "setGameDay", plan: RANDOM_FAULTS },
   ];
-  return present(choices[nextBelow(rng, choices.length)], "a setting");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a setting");
 }
 
 beforeAll(regionStories.load);
@@ -209,7 +212,7 @@ describe("under random faults", () => {
       label,
       action: { kind: "give", commands: [{ kind: "crash", replicaId: replica }] },
     });
-    const other = present(
+    const other = assertDefined(
       replicaIds(3).find((id) => id !== leader),
       "a follower",
     );

@@ -1,6 +1,6 @@
 // Failing clients take precedence over the guided tour, and the story names the cause.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
@@ -97,7 +97,7 @@ it("a rolling restart that blocks writes says so, and can still be cancelled", (
   expect(run.storyAfter(seconds(5))).toMatchObject({
     sentence: "Writes are failing.",
     reason: "Too few replicas are available for a write quorum.",
-    more: { label: "Cancel restart" },
+    secondaryButton: { label: "Cancel restart" },
   });
 });
 
@@ -139,7 +139,7 @@ describe("after a sharded rolling restart", () => {
     const story = run.storyAfter(seconds(45));
     const failed = run.eventsSince(from).filter((event) => getFailedKind(event) === "writes").length;
     expect(story.sentence).toBe("The rolling restart is complete. Nothing was lost.");
-    const [, outage, told] = present(
+    const [, outage, told] = assertDefined(
       /^Clients saw write outages of (.*) s in total\. Since the restart began, (\d+) writes failed\.$/.exec(
         story.reason,
       ) ?? undefined,

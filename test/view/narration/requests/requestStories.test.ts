@@ -1,6 +1,6 @@
 // The story reports when a lost write has affected a search result.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { type ClientId, clientId, replicaId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -18,7 +18,7 @@ import { withMonitor } from "../../../support/withMonitor.ts";
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const [c1, c2, c3] = [clientId(1), clientId(2), clientId(3)];
 
-const { payload, embedding: values } = present(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
+const { payload, embedding: values } = assertDefined(CONTENDED_DATASET.items[9]?.drafts[0], "a draft");
 const put: WriteDraft = { kind: "put", id: "shoe", values, payload };
 
 /** Runs these commands one by one in a cluster with no other traffic, and returns the story. */
@@ -32,7 +32,7 @@ function storyAfter(cluster: Partial<ClusterConfig>, commands: readonly Command[
     run.command(command);
     run.runFor(command.kind === "heal" ? seconds(3) : millis(300));
     const frame = captureRunFrame(run);
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
   }
   const { receipts } = store.getState();
   return { ...selectStory(store.getState()), receipts, lost: monitorOf(run.state).lostWrites };
@@ -55,7 +55,7 @@ describe("a search affected by a lost write", () => {
     expect(sentence).toEqual(expect.stringMatching(/^The search found a stale “.+”\.$/));
     expect(reason).toMatch(/^The latest update was acknowledged and then lost\. r3's clock is wrong/);
     // The older write is on every disk, but must not count as a replica of the lost write.
-    const copies = receipts.map(({ clientId: who, outcome, copies: on }) => [who, outcome, on.length]);
+    const copies = receipts.map(({ clientId: who, outcome, storedOn: on }) => [who, outcome, on.length]);
     expect(copies).toEqual([
       [c1, "lost", 0],
       [c3, "acknowledged", 3],

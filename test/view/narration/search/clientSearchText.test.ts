@@ -24,7 +24,7 @@ function anAskedSearch(parts: Partial<UserSearch> = {}): UserSearch {
     sentTo: [r1],
     coordinator: undefined,
     parts: [],
-    wanted: 1,
+    quorumSize: 1,
     waitedFor: undefined,
     answeredBy: r1,
     appliedTo: at(52),
@@ -39,7 +39,7 @@ function anAskedSearch(parts: Partial<UserSearch> = {}): UserSearch {
   };
 }
 
-const quorum = { policy: "quorum", wanted: 2, coordinator: r1, answeredBy: r3 } as const;
+const quorum = { policy: "quorum", quorumSize: 2, coordinator: r1, answeredBy: r3 } as const;
 const parts = [
   { replicaId: r1, logEnd: at(52), applied: undefined },
   { replicaId: r3, logEnd: at(52), applied: at(52) },

@@ -1,9 +1,9 @@
 // Checks the preview's stories against the cluster's actual state under random faults.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, clientSlotOf, nameOf, type ReplicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
-import { after, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { queryReplica } from "../../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
 import { readTarget } from "../../../../src/model/client/state.ts";
@@ -34,7 +34,7 @@ import { withMonitor } from "../../../support/withMonitor.ts";
 const K = 4;
 
 function randomFault(rng: RngState): Command {
-  const id = present(replicaIds(3)[nextBelow(rng, 3)], "a replica");
+  const id = assertDefined(replicaIds(3)[nextBelow(rng, 3)], "a replica");
   const near = [...replicaIds(3), ...clientIds(3)].filter(() => nextChance(rng, 0.5));
   const choices: readonly Command[] = [
     { kind: "crash", replicaId: id },
@@ -46,7 +46,7 @@ function randomFault(rng: RngState): Command {
     { kind: "heal" },
     { kind: "heal" },
   ];
-  return present(choices[nextBelow(rng, choices.length)], "a trouble");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a trouble");
 }
 
 /** Whether a replica that `id` cannot reach accepts writes, or could after an election. */
@@ -57,19 +57,19 @@ function isSavedBeyond(truth: ClusterOracle, id: ReplicaId): boolean {
 
 /** The sentences that may describe a replica's answer, each with a check of its truth. */
 function claimsAbout(
-  { truth, answers, standing }: SearchComparison,
+  { trueNearest, answers, latestItems }: SearchComparison,
   { replicaId: server, clientId: shop }: Pick<PreviewContext, "replicaId" | "clientId">,
 ): readonly NarrationClaim[] {
   const own = answers.find(({ replicaId }) => replicaId === server);
   const held = (id: string) => own?.neighbours.find((found) => found.id === id);
   const order = (item: JudgedNeighbour) => compareVersions(held(item.id)?.version ?? item.version, item.version);
-  const isSame = truth.every((item) => held(item.id) !== undefined && order(item) === 0);
+  const isSame = trueNearest.every((item) => held(item.id) !== undefined && order(item) === 0);
   const isNew = ({ id, version }: JudgedNeighbour) => {
-    const known = standing.find((one) => one.id === id);
+    const known = latestItems.find((one) => one.id === id);
     return known === undefined || compareVersions(version, known.version) > 0;
   };
   /** Writes that are not acknowledged yet are no fault, whether they changed an item or pushed one out. */
-  const isAhead = own?.unconfirmed !== undefined || truth.some((item) => order(item) > 0);
+  const isAhead = own?.unconfirmed !== undefined || trueNearest.some((item) => order(item) > 0);
   const isRight = isSame || isAhead || own?.neighbours.some(isNew) === true;
   const reached = (t: ClusterOracle, id: ReplicaId) => {
     const [leader] = t.leaders;
@@ -77,8 +77,8 @@ function claimsAbout(
     return sources.some((source) => source !== undefined && (source === id || t.linked(source, id)));
   };
   const asked = ({ run }: ClusterOracle) =>
-    readTarget(present(run.state.clients[clientSlotOf(shop)], "a client"), run.state.now);
-  const lacks = (words: string | undefined) => Number(words) === own?.behind?.entries;
+    readTarget(assertDefined(run.state.clients[clientSlotOf(shop)], "a client"), run.state.now);
+  const lacks = (words: string | undefined) => Number(words) === own?.lag?.entries;
   return [
     [
       /^(r\d) is missing (\d+) writes?$/,
@@ -86,15 +86,15 @@ function claimsAbout(
     ],
     [
       /^(r\d) awaits (\d+) writes?$/,
-      (t, [, who = "", count]) => Number(count) === own?.behind?.queued && reached(t, parseFirstReplicaId(who)),
+      (t, [, who = "", count]) => Number(count) === own?.lag?.queued && reached(t, parseFirstReplicaId(who)),
     ],
-    [/^(r\d) has (\d+) writes? to apply$/, (_, [, , count]) => lacks(count) && own?.behind?.queued === 0],
+    [/^(r\d) has (\d+) writes? to apply$/, (_, [, , count]) => lacks(count) && own?.lag?.queued === 0],
     [/^(r\d) lacks (\d+) writes?$/, (t, [, , count]) => t.unled && lacks(count)],
     [
       /^Paused (r\d) lacks (\d+) writes?$/,
       (t, [, who = "", count]) => t.isPaused(parseFirstReplicaId(who)) && lacks(count),
     ],
-    [/^(r\d) is missing a write$/, () => own?.behind === undefined],
+    [/^(r\d) is missing a write$/, () => own?.lag === undefined],
     [/^(r\d)’s results are correct$/, (t) => t.unled || isRight],
     [/^Every item in them is up to date$/, (t) => t.unled || isRight],
     [/^An acknowledged write (?:was lost|will be rolled back)$/, (t) => t.lost > 0],
@@ -120,7 +120,7 @@ function claimsAbout(
         const isCurrent = (item: JudgedNeighbour) =>
           other?.unconfirmed?.includes(item.id) ||
           other?.neighbours.some((found) => found.id === item.id && compareVersions(found.version, item.version) >= 0);
-        return t.isAlive(id) && truth.every(isCurrent);
+        return t.isAlive(id) && trueNearest.every(isCurrent);
       },
     ],
     [/^Choose a tab to see that replica’s own data$/, () => true],
@@ -137,18 +137,18 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
   const run = withMonitor(new InlineRun(config, tinyDataset));
   const stores: SearchableRun = {
     isExact: true,
-    look: async (id, name, ...about) =>
-      queryReplica(present(run.replicas.get(id), "a running replica"), name, ...about),
+    query: async (id, name, ...about) =>
+      queryReplica(assertDefined(run.replicas.get(id), "a running replica"), name, ...about),
   };
   const store = createViewStore();
   const apply = createFrameApplier(store);
   const wrong: string[] = [];
   const met = new Set<string>();
-  for (let at = seconds(1); at <= seconds(12); at = after(at, millis(230))) {
+  for (let at = seconds(1); at <= seconds(12); at = addTime(at, millis(230))) {
     run.runUntil(at);
     if (nextChance(rng, 0.2)) run.command(randomFault(rng));
     const frame = captureRunFrame(run);
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
     const state = store.getState();
     const angle = nextBelow(rng, 628) / 100;
     const comparison = await compareSearch(run.state, stores, Float32Array.of(Math.cos(angle), Math.sin(angle)), K);
@@ -157,8 +157,8 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
       const facts = {
         config: frame.config,
         replicas: state.replicas,
-        cuts: state.cuts,
-        policy: predictRead(frame, shop),
+        disconnectedLinks: state.disconnectedLinks,
+        prediction: predictRead(frame, shop),
       };
       const watching = derivePreview({ clientId: shop }, comparison, facts);
       const story = narratePreview(createStoryContext(state, frame.config), watching);

@@ -14,7 +14,7 @@ import { captureShardedFrame, createMonitoredShardedRun, shardedTestConfig } fro
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 
 const m3 = replicaId(3);
-const CHANGES: readonly HypotheticalChange[] = [{ what: "joins" }, { what: "leaves", machine: m3 }];
+const CHANGES: readonly HypotheticalChange[] = [{ kind: "joins" }, { kind: "leaves", machine: m3 }];
 
 describe("adding or removing a machine", () => {
   it.each(["emptiest", "ring", "modulo"] as const)("moves the predicted replicas, %s", (placement) => {
@@ -23,15 +23,15 @@ describe("adding or removing a machine", () => {
       run.runUntil(seconds(1));
       const before = captureShardedFrame(run);
       const plan = before.sharded && planRebalance(before.sharded, before.config, previewedChange);
-      expect(plan?.moves.length).toBe(plan?.moved[placement]);
-      run.command(previewedChange.what === "joins" ? { kind: "addMachine" } : { kind: "removeMachine", machine: m3 });
-      const ways = captureShardedFrame(run).sharded?.moves.map(({ shard, copy, from, to }) => ({
+      expect(plan?.moves.length).toBe(plan?.movesByStrategy[placement]);
+      run.command(previewedChange.kind === "joins" ? { kind: "addMachine" } : { kind: "removeMachine", machine: m3 });
+      const ways = captureShardedFrame(run).sharded?.moves.map(({ shard, replica, from, to }) => ({
         shard,
-        copy,
+        copy: replica,
         from,
         to,
       }));
-      expect(plan?.moves.map(({ shard, copy, from, to }) => ({ shard, copy, from, to }))).toEqual(ways);
+      expect(plan?.moves.map(({ shard, replica, from, to }) => ({ shard, copy: replica, from, to }))).toEqual(ways);
     }
   });
 
@@ -42,7 +42,7 @@ describe("adding or removing a machine", () => {
       const placement = placements[seed % 3] ?? "emptiest";
       const run = createMonitoredShardedRun(shardedTestConfig(seed, { placement, count: 3, machines: 4 }), tinyDataset);
       const waysNow = () =>
-        listPendingMoves(run.sharded.state).map(({ shard, copy, from, to }) => [shard, copy, from, to].join(" "));
+        listPendingMoves(run.sharded.state).map(({ shard, replica, from, to }) => [shard, replica, from, to].join(" "));
       changeMachinesAtRandom(
         run,
         seed,
@@ -53,17 +53,19 @@ describe("adding or removing a machine", () => {
           const before = waysNow();
           const previewedChange: HypotheticalChange | undefined =
             command.kind === "addMachine"
-              ? { what: "joins" }
+              ? { kind: "joins" }
               : command.kind === "removeMachine"
-                ? { what: "leaves", machine: command.machine }
+                ? { kind: "leaves", machine: command.machine }
                 : undefined;
           const isShown = sharded !== undefined && (command.kind !== "addMachine" || canAddMachine(sharded));
           const plan = isShown ? planRebalance(sharded, config, previewedChange) : undefined;
           run.command(command);
-          const { machines, wanted } = run.sharded.state;
+          const { machines, targetTable } = run.sharded.state;
           const isUp = (id: MachineId) => machines.some((machine) => machine.id === id && machine.isUp);
           for (const { shard, to } of listPendingMoves(run.sharded.state)) {
-            const free = machines.filter(({ id, isLeaving }) => !isLeaving && wanted[shard]?.includes(id) !== true);
+            const free = machines.filter(
+              ({ id, isLeaving }) => !isLeaving && targetTable[shard]?.includes(id) !== true,
+            );
             if (!isUp(to))
               expect(
                 free.filter(({ id }) => isUp(id)),
@@ -71,7 +73,7 @@ describe("adding or removing a machine", () => {
               ).toEqual([]);
           }
           if (previewedChange === undefined || !isShown) return;
-          const told = plan?.moves.map(({ shard, copy, from, to }) => [shard, copy, from, to].join(" "));
+          const told = plan?.moves.map(({ shard, replica, from, to }) => [shard, replica, from, to].join(" "));
           expect(told, `seed ${seed}`).toEqual(waysNow().filter((way) => !before.includes(way)));
           predicted += told?.length ?? 0;
         },
@@ -100,6 +102,6 @@ describe("adding or removing a machine", () => {
     const { sharded, config } = captureShardedFrame(
       createMonitoredShardedRun(shardedTestConfig(1, { machines: 3 }), tinyDataset),
     );
-    expect(sharded && planRebalance(sharded, config, { what: "leaves", machine: m3 })).toBeUndefined();
+    expect(sharded && planRebalance(sharded, config, { kind: "leaves", machine: m3 })).toBeUndefined();
   });
 });

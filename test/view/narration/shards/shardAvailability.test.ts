@@ -1,7 +1,7 @@
 // Checks the predicted effect of machine failures by killing those machines.
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { after, seconds } from "../../../../src/base/units.ts";
+import { addTime, seconds } from "../../../../src/base/units.ts";
 import { kindOfCluster, type ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { shardName } from "../../../../src/model/protocol/shards/shards.ts";
@@ -34,10 +34,10 @@ describe("a machine failure", () => {
     const { sharded, config } = captureShardedFrame(run);
     if (sharded === undefined) throw new Error("The frame is about no store.");
     expect(
-      predictOutage(sharded, config.cluster, listClientSummaries(run), { what: "dies", machine: replicaId(1) })?.pairs,
+      predictOutage(sharded, config.cluster, listClientSummaries(run), { kind: "dies", machine: replicaId(1) })?.pairs,
     ).toEqual({
-      all: 15,
-      bad: 12,
+      total: 15,
+      fatal: 12,
     });
   });
 
@@ -52,11 +52,18 @@ describe("a machine failure", () => {
     run.runUntil(seconds(3));
     const { sharded, config } = captureShardedFrame(run);
     if (sharded === undefined) throw new Error("The frame is about no store.");
-    const { fates } = predictOutage(sharded, config.cluster, shops, { what: "dies", machine: replicaId(6) }) ?? {};
-    expect(fates).toEqual(["same", "same", "stuck", "stuck", "stuck", "same"]);
+    const { impacts } = predictOutage(sharded, config.cluster, shops, { kind: "dies", machine: replicaId(6) }) ?? {};
+    expect(impacts).toEqual(["same", "same", "stuck", "stuck", "stuck", "same"]);
     const troubles = diagnoseShards(sharded, config.cluster, shops);
-    expect(troubles.map(({ why = "" }) => why)).toEqual(["", "", "no client", "no client", "no client", ""]);
-    expect(troubles.every(({ works }) => works)).toBe(true);
+    expect(troubles.map(({ blockedReason = "" }) => blockedReason)).toEqual([
+      "",
+      "",
+      "no client",
+      "no client",
+      "no client",
+      "",
+    ]);
+    expect(troubles.every(({ canCompleteWrites }) => canCompleteWrites)).toBe(true);
   });
 
   it("stops a shard whose third replica is partitioned, and the story says why", () => {
@@ -68,13 +75,13 @@ describe("a machine failure", () => {
     expect(stuckIn(run)).toEqual([]);
     const { sharded, config } = captureShardedFrame(run);
     const { lanes } = createViewStore().getState();
-    const previewedChange = { what: "dies", machine: replicaId(5) } as const;
+    const previewedChange = { kind: "dies", machine: replicaId(5) } as const;
     const story = narrateShardOverview({
       sharded,
       config,
       clients,
       lanes,
-      playing: true,
+      isPlaying: true,
       virtualNow: run.at,
       previewedChange,
     });
@@ -95,7 +102,7 @@ describe("a machine failure", () => {
     run.command({ kind: "partition", groups: [[...replicaIds(3), ...shops.map(({ clientId }) => clientId)]] });
     const { sharded, config } = captureShardedFrame(run);
     const troubles = sharded && diagnoseShards(sharded, config.cluster, shops);
-    expect(troubles?.at(-1)).toMatchObject({ why: "no client", works: true });
+    expect(troubles?.at(-1)).toMatchObject({ blockedReason: "no client", canCompleteWrites: true });
   });
 
   it.each(MODES)("is predicted correctly, as is a second failure, %s", (mode) => {
@@ -111,16 +118,16 @@ describe("a machine failure", () => {
       const [first, second] = [replicaId(one ?? 0), replicaId(other ?? 0)];
       const { sharded, config } = captureShardedFrame(run);
       const death =
-        sharded && predictOutage(sharded, config.cluster, listClientSummaries(run), { what: "dies", machine: first });
+        sharded && predictOutage(sharded, config.cluster, listClientSummaries(run), { kind: "dies", machine: first });
       run.command({ kind: "crash", replicaId: first });
-      run.runUntil(after(run.at, seconds(2)));
-      const stopped = death?.fates.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));
+      run.runUntil(addTime(run.at, seconds(2)));
+      const stopped = death?.impacts.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));
       expect(stuckIn(run)).toEqual(stopped);
       run.command({ kind: "crash", replicaId: second });
-      run.runUntil(after(run.at, seconds(2)));
-      expect(stuckIn(run)).toEqual(death?.seconds.find(({ machine }) => machine === second)?.stopped);
+      run.runUntil(addTime(run.at, seconds(2)));
+      expect(stuckIn(run)).toEqual(death?.secondFailures.find(({ machine }) => machine === second)?.stoppedShards);
       for (const id of [first, second]) run.command({ kind: "restart", replicaId: id });
-      run.runUntil(after(run.at, seconds(2)));
+      run.runUntil(addTime(run.at, seconds(2)));
       expect(kindOfCluster({ mode }) === "leaderless" || stuckIn(run).length === 0).toBe(true);
     }
   });

@@ -35,7 +35,7 @@ describe("a search on the shard map", () => {
     expect(answers.length).toBeGreaterThan(20);
     for (const answer of answers) {
       const real = analyzeShardedSearch(answer, 1);
-      expect(real.isReal).toBe(true);
+      expect(real.isActualSearch).toBe(true);
       expect(missedBy(real)).toBe(answer.missing?.length);
       const missed = [1, 2, 3, 4, 5, undefined].map((nprobe) => missedBy(analyzeShardedSearch(answer, nprobe)));
       expect(missed).toEqual(missed.toSorted((a, b) => b - a));
@@ -47,10 +47,10 @@ describe("a search on the shard map", () => {
   const answer: MergedAnswer = {
     ...{ number: 1, client: clientId(1), askedAt: seconds(1), endedAt: seconds(1.02), outcome: "whole" },
     neighbours: [],
-    truth: [..."abcde"].map((id, at) => ({ id, shard: at < 3 ? 0 : at - 2 })),
+    trueNearest: [..."abcde"].map((id, at) => ({ id, shard: at < 3 ? 0 : at - 2 })),
     missing: [..."de"].map((id, at) => ({ id, shard: at + 1, why: "notAsked" as const })),
     near: [0, 1, 2, 3, 4, 5].map((shard) => ({ shard, items: 4, nearest: shard === 0 ? 3 : shard < 3 ? 1 : 0 })),
-    parts: [{ shard: 0, outcome: "answered", endedAt: seconds(1.02), asked: [] }],
+    parts: [{ shard: 0, outcome: "answered", endedAt: seconds(1.02), queriedReplicas: [] }],
   };
 
   it.each([
@@ -65,8 +65,8 @@ describe("a search on the shard map", () => {
   it("gives another reason for a miss when every shard was probed", () => {
     const silent = { ...answer, near: undefined, missing: [{ id: "d", shard: 0, why: "silent" as const }] };
     const { near: _, ...dealt } = silent;
-    const truth = answer.truth?.map((item) => ({ ...item, shard: 0 })) ?? [];
-    expect(formatShardMapTitle(analyzeShardedSearch({ ...dealt, truth }, undefined))).toEqual([
+    const trueNearest = answer.trueNearest?.map((item) => ({ ...item, shard: 0 })) ?? [];
+    expect(formatShardMapTitle(analyzeShardedSearch({ ...dealt, trueNearest }, undefined))).toEqual([
       "One shard queried, four of five found.",
       "The other one is in A, which did not respond.",
     ]);
@@ -79,9 +79,9 @@ describe("a search on the shard map", () => {
     ["ab", 1, "One shard queried, none of two found.", "Both are in B."],
     ["abcde", 3, "One shard queried, none of five found.", "All five are in D."],
   ])("counts %s in one shard", (ids, shard, first, second) => {
-    const truth = [...ids].map((id) => ({ id, shard }));
-    const missing = shard === 0 ? [] : truth.map((item) => ({ ...item, why: "notAsked" as const }));
-    expect(formatShardMapTitle(analyzeShardedSearch({ ...answer, truth, missing }, 1))).toEqual([first, second]);
+    const trueNearest = [...ids].map((id) => ({ id, shard }));
+    const missing = shard === 0 ? [] : trueNearest.map((item) => ({ ...item, why: "notAsked" as const }));
+    expect(formatShardMapTitle(analyzeShardedSearch({ ...answer, trueNearest, missing }, 1))).toEqual([first, second]);
   });
 
   it("has counts that add up for any mix of errors", () => {
@@ -102,7 +102,7 @@ describe("a search on the shard map", () => {
       });
       const mixed: MergedAnswer = {
         ...answer,
-        truth: items.map(({ id, shard }) => ({ id, shard })),
+        trueNearest: items.map(({ id, shard }) => ({ id, shard })),
         missing: items.flatMap(({ id, shard, fate }) =>
           fate === "right" || fate === "outdated" || fate === "displaced" ? [] : [{ id, shard, why: fate }],
         ),
@@ -112,7 +112,7 @@ describe("a search on the shard map", () => {
           return fate === "right" ? [found] : fate === "outdated" ? [{ ...found, fault: fate }] : [];
         }),
         parts: Array.from({ length: heard }, (_, shard) => ({
-          ...{ shard, outcome: "answered" as const, endedAt: seconds(1.02), asked: [] },
+          ...{ shard, outcome: "answered" as const, endedAt: seconds(1.02), queriedReplicas: [] },
         })),
       };
       const nprobe = 1 + nextBelow(rng, 6);
@@ -129,7 +129,7 @@ describe("a search on the shard map", () => {
   });
 
   it("reports a search that an overloaded client skipped", () => {
-    const { truth: _, missing: __, near: ___, ...bare } = answer;
+    const { trueNearest: _, missing: __, near: ___, ...bare } = answer;
     const skipped = analyzeShardedSearch({ ...bare, outcome: "skipped" }, undefined);
     expect(formatShardMapTitle(skipped)).toEqual(["The client skipped this search.", "It was overloaded."]);
     expect(describeShardProbe(0, skipped)).toBe("not queried");

@@ -1,9 +1,9 @@
 // Descriptions of shard repair and rolling restarts are true, and predicted repairs really happen.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId as m, slotOf } from "../../../../src/base/ids.ts";
-import { after, seconds } from "../../../../src/base/units.ts";
+import { addTime, seconds } from "../../../../src/base/units.ts";
 import { committedMembers } from "../../../../src/model/cluster/membership.ts";
 import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { type ShardsConfig, shardName } from "../../../../src/model/protocol/shards/shards.ts";
@@ -41,25 +41,25 @@ function healing(shards: Partial<ShardsConfig> = {}): ShardedRun {
 
 function seen(run: ShardedRun, previewedChange?: HypotheticalChange) {
   const { sharded, config } = captureShardedFrame(run);
-  const story = present(
+  const story = assertDefined(
     narrateShardOverview({
       sharded,
       config,
       clients: listClientSummaries(run),
       lanes,
-      playing: true,
+      isPlaying: true,
       virtualNow: run.at,
       playbackRate: 0.05,
       previewedChange,
     }),
     "a story",
   );
-  return { sharded: present(sharded, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
+  return { sharded: assertDefined(sharded, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
 }
 
 function kill(run: ShardedRun, machines: readonly number[], wait: number): void {
   for (const machine of machines) run.command({ kind: "crash", replicaId: m(machine) });
-  run.runUntil(after(run.at, seconds(wait)));
+  run.runUntil(addTime(run.at, seconds(wait)));
 }
 
 const ways = (copies: readonly { shard: number; to: number }[]) =>
@@ -68,16 +68,16 @@ const ways = (copies: readonly { shard: number; to: number }[]) =>
 describe("the story of a cluster with automatic repair", () => {
   it("names the shards at risk until they are repaired", () => {
     const run = healing();
-    expect(seen(run, { what: "dies", machine: m(1) }).said).toContain(
+    expect(seen(run, { kind: "dies", machine: m(1) }).said).toContain(
       "A second failure within 1 s stops writes in 4 of 5",
     );
     kill(run, [1], 0.7);
     expect(seen(run).story.reason).toBe(
       "One more failure can stop A, E or F. An unresponsive replica is replaced after 1 s.",
     );
-    expect(seen(run).story.more?.action).toEqual({ kind: "play", rate: 1 });
+    expect(seen(run).story.secondaryButton?.action).toEqual({ kind: "play", rate: 1 });
     kill(run, [], 1.5);
-    expect(seen(run).story.more).toBeUndefined();
+    expect(seen(run).story.secondaryButton).toBeUndefined();
     expect(seen(run).story.reason).toBe("Every shard is fully replicated. Three replicas were rebuilt.");
   });
 
@@ -85,9 +85,13 @@ describe("the story of a cluster with automatic repair", () => {
     const run = healing({ healAfter: seconds(60) });
     kill(run, [1, 2], 0.7);
     const { sharded, config } = seen(run);
-    const death = predictOutage(sharded, config.cluster, listClientSummaries(run), { what: "dies", machine: m(4) });
+    const death = predictOutage(sharded, config.cluster, listClientSummaries(run), { kind: "dies", machine: m(4) });
     // A and F have stopped. C on m3 to m5 and D on m4 to m6 are whole; B needs m3 and m4, and E needs m5 and m6.
-    expect(death?.seconds.map(({ stopped }) => stopped.map(shardName).join(""))).toEqual(["BC", "BCDE", "BDE"]);
+    expect(death?.secondFailures.map(({ stoppedShards }) => stoppedShards.map(shardName).join(""))).toEqual([
+      "BC",
+      "BCDE",
+      "BDE",
+    ]);
   });
 
   it("exports metrics for under-replicated shards, unavailable shards and rebuilt replicas", () => {
@@ -110,17 +114,17 @@ describe("the story of a cluster with automatic repair", () => {
       "No machine can take a new replica.",
       "Add a machine",
     ]);
-    expect(seen(run, { what: "joins" }).story.sentence).toBe("If a machine joins, it takes three missing replicas.");
+    expect(seen(run, { kind: "joins" }).story.sentence).toBe("If a machine joins, it takes three missing replicas.");
     run.command({ kind: "addMachine" });
     kill(run, [], 1.5);
-    expect(ways(planRebalance(sharded, config, { what: "joins" })?.takes ?? [])).toEqual(
+    expect(ways(planRebalance(sharded, config, { kind: "joins" })?.replacements ?? [])).toEqual(
       ways(run.sharded.state.healing.rebuilt),
     );
   });
 
   it("predicts which shards stop and which are repaired after a zone outage", () => {
     const run = healing({ zones: buildZones([1, 2, 3], [4, 5, 6]) });
-    const { story, sharded, config } = seen(run, { what: "dark", zone: "a" });
+    const { story, sharded, config } = seen(run, { kind: "dark", zone: "a" });
     const repair = predictRepairs(sharded, config, [m(1), m(2), m(3)]);
     expect(story.sentence).toBe("If zone a fails, writes to A, B and F stop.");
     kill(run, [1, 2, 3], 2.5);
@@ -128,8 +132,8 @@ describe("the story of a cluster with automatic repair", () => {
       sentence: "Shards A, B and F cannot accept writes.",
       note: "A shard without a majority cannot rebuild its replicas.",
     });
-    expect(repair?.outlooks[0]).toBe("cannot rebuild");
-    expect(ways(repair?.newCopies ?? [])).toEqual(ways(run.sharded.state.healing.rebuilt));
+    expect(repair?.repairLabels[0]).toBe("cannot rebuild");
+    expect(ways(repair?.replacements ?? [])).toEqual(ways(run.sharded.state.healing.rebuilt));
   });
 
   it("does not offer to heal a partition unrelated to the unavailable shards", () => {
@@ -146,8 +150,8 @@ describe("the story of a cluster with automatic repair", () => {
 
   it("does not call a shard healthy when it has too few voters", () => {
     const { sharded, config } = seen(healing());
-    const strength = { voters: 2, together: 2, needed: 2 };
-    const shards = sharded.shards.map((shard, at) => (at === 1 ? { ...shard, strength } : shard));
+    const quorumHealth = { voters: 2, connectedVoters: 2, requiredVoters: 2 };
+    const shards = sharded.shards.map((shard, at) => (at === 1 ? { ...shard, quorumHealth } : shard));
     expect(describeUnderReplication({ ...sharded, shards }, config, [])).toBe("One more failure can stop B.");
   });
 
@@ -155,7 +159,7 @@ describe("the story of a cluster with automatic repair", () => {
     const run = healing();
     kill(run, [1, 2], 3);
     expect(seen(run).story.sentence).toBe("Shards A and F cannot accept writes.");
-    const { story } = seen(run, { what: "dies", machine: m(4) });
+    const { story } = seen(run, { kind: "dies", machine: m(4) });
     expect(story.sentence).toBe("If m4 dies, no more shards stop.");
     expect(story.reason).toMatch(/^Two shards have already stopped\./);
     expect(story.reason).not.toContain("Rebuilding");
@@ -167,9 +171,9 @@ describe("the story of a cluster with automatic repair", () => {
       runSelfHealingFuzz(seed, 12, (run) => {
         const { story } = seen(run);
         const previewedChange = [
-          { what: "dies", machine: m(2) },
-          { what: "joins" },
-          { what: "dark", zone: "a" },
+          { kind: "dies", machine: m(2) },
+          { kind: "joins" },
+          { kind: "dark", zone: "a" },
         ] as const;
         expect([story, ...previewedChange.map((one) => seen(run, one).story)].flatMap(findStyleProblems)).toEqual([]);
         const lacking = run.sharded.clusters.flatMap((cluster, shard) =>
@@ -200,14 +204,17 @@ describe("the story of a rolling restart", () => {
     kill(run, [], 0.8);
     const { story, said } = seen(run);
     expect(said).toMatch(/^A rolling restart is in progress\. (m\d) is down\. The restart has reached \1\.$/);
-    expect(story.more).toEqual({ label: "Cancel restart", action: CALL_OFF });
+    expect(story.secondaryButton).toEqual({ label: "Cancel restart", action: CALL_OFF });
     expect(findStyleProblems(story)).toEqual([]);
     const opened = selectShardedStory({ ...createViewStore().getState(), ...seen(run), shard: 0 });
-    expect(opened).toMatchObject({ sentence: expect.stringMatching(/^Shard A/), more: { action: CALL_OFF } });
+    expect(opened).toMatchObject({
+      sentence: expect.stringMatching(/^Shard A/),
+      secondaryButton: { action: CALL_OFF },
+    });
     expect(opened?.note).toMatch(/^The restart has reached m\d\.$/);
     run.command({ kind: "cancelOrder" });
     expect(seen(run).story.reason).toContain("The restart ends with");
-    expect(seen(run).story.more).toBeUndefined();
+    expect(seen(run).story.secondaryButton).toBeUndefined();
     kill(run, [], 1);
     expect(seen(run).sharded).not.toHaveProperty("restarts");
   });
@@ -221,7 +228,7 @@ describe("the story of a rolling restart", () => {
     expect(seen(run).story).toMatchObject({
       sentence: "The rolling restart has stalled.",
       reason: "m1 is isolated. The restart waits until m1 has caught up.",
-      more: { action: CALL_OFF },
+      secondaryButton: { action: CALL_OFF },
       step: { label: "Heal the network" },
     });
   });
@@ -239,7 +246,7 @@ describe("the story of a rolling restart", () => {
   }
 
   function untilCatchingUp(run: ShardedRun): ShardedRun {
-    while (present(run.sharded.state.restarts, "a restart").phase !== "catchesUp") kill(run, [], 0.001);
+    while (assertDefined(run.sharded.state.restarts, "a restart").phase !== "catchesUp") kill(run, [], 0.001);
     return run;
   }
 
@@ -252,24 +259,24 @@ describe("the story of a rolling restart", () => {
   it("is blocked only by a disconnection between the restarted machine and a leader", () => {
     const run = disconnectDuringFirstRestart(1, []);
     const { sharded, config } = seen(run);
-    const links = sharded.shards.flatMap(({ copies, leader }) => {
-      const machines = copies.flatMap(({ machine }) => machine ?? []);
-      const leads = leader && copies[slotOf(leader)]?.machine;
+    const links = sharded.shards.flatMap(({ replicas, leader }) => {
+      const machines = replicas.flatMap(({ machine }) => machine ?? []);
+      const leads = leader && replicas[slotOf(leader)]?.machine;
       return machines.flatMap((from) => machines.map((to) => ({ from, to, isNeeded: from === leads && to === m(1) })));
     });
     const told = links
       .filter(({ from, to }) => from !== to && from !== m(1))
       .map(({ from, to }) => {
-        const cuts = [
+        const disconnectedLinks = [
           { from, to },
           { from: to, to: from },
         ];
         const story = narrateShardOverview({
-          sharded: { ...sharded, cuts },
+          sharded: { ...sharded, disconnectedLinks },
           config,
           clients: listClientSummaries(run),
           lanes,
-          playing: true,
+          isPlaying: true,
           virtualNow: run.at,
         });
         const isNeeded = links.some((link) => link.from === from && link.to === to && link.isNeeded);
@@ -311,7 +318,7 @@ describe("the story of a rolling restart", () => {
     kill(run, [], 0.2);
     const { story } = seen(run);
     expect(story.note).toMatch(/The restart is waiting, because continuing would stop a shard\.$/);
-    expect(story.more?.action).toEqual(CALL_OFF);
+    expect(story.secondaryButton?.action).toEqual(CALL_OFF);
     expect(findStyleProblems(story)).toEqual([]);
     run.command({ kind: "cancelOrder" });
     kill(run, [], 0.2);

@@ -1,7 +1,7 @@
 // Checks what the page says about shards with a controller against what the shards then do.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { CONTROLLER, clientIds, replicaId as m, replicaIds } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { type Command, createKillCommand } from "../../../../src/model/protocol/commands.ts";
@@ -32,11 +32,11 @@ const crash = (id: number): Command => ({ kind: "crash", replicaId: m(id) });
 
 function look(run: ShardedRun, previewedChange?: HypotheticalChange) {
   const { config, virtualNow, ...frame } = captureShardedFrame(run);
-  const [sharded, clients] = [present(frame.sharded, "shards"), listClientSummaries(run)];
+  const [sharded, clients] = [assertDefined(frame.sharded, "shards"), listClientSummaries(run)];
   const state = { ...createViewStore().getState(), sharded, config, virtualNow, clients, previewedChange };
   return {
     ...state,
-    story: present(narrateShardOverview(state), "a story"),
+    story: assertDefined(narrateShardOverview(state), "a story"),
     labels: diagnoseShards(sharded, config.cluster, clients),
   };
 }
@@ -50,7 +50,7 @@ describe("shards with a controller", () => {
     const run = start({ pingInterval: seconds(1), failoverAfter: seconds(8), maxLag: seconds(60) }, { machines: 3 });
     runAfter(run, 1, { kind, replicaId: m(1) });
     const { story, config, labels } = look(run);
-    expect(labels.map(({ why }) => why)).toEqual(["failover due", undefined, "follower silent"]);
+    expect(labels.map(({ blockedReason }) => blockedReason)).toEqual(["failover due", undefined, "follower silent"]);
     expect(story.note).toBe("The controller waits for a timeout before it declares m1 down.");
     if (story.step?.action.kind !== "skip") throw new Error("The story offers no skip.");
     run.runUntil(findSkipTarget(config, story.step.action.countdown));
@@ -78,8 +78,8 @@ describe("shards with a controller", () => {
     const run = start({}, { healAfter: seconds(8) });
     runAfter(run, 2, crash(1));
     const { story, config } = look(run);
-    if (story.more?.action.kind !== "skip") throw new Error("The story offers no skip.");
-    run.runUntil(findSkipTarget(config, story.more.action.countdown));
+    if (story.secondaryButton?.action.kind !== "skip") throw new Error("The story offers no skip.");
+    run.runUntil(findSkipTarget(config, story.secondaryButton.action.countdown));
     expect(look(run).sharded.rebuilds).not.toEqual([]);
   });
 
@@ -113,19 +113,21 @@ describe("shards with a controller", () => {
     const run = start({ minInSync }, { machines: 3 });
     runAfter(run, 1, ...faults);
     const { sharded, config, clients } = look(run);
-    const forecast = present(
-      predictOutage(sharded, config.cluster, clients, { what: "dies", machine: m(1) }),
+    const forecast = assertDefined(
+      predictOutage(sharded, config.cluster, clients, { kind: "dies", machine: m(1) }),
       "a forecast",
     );
     runAfter(run, 5, crash(1));
-    expect(listStoppedShards(forecast.fates)).toEqual(listSilentShards(run));
+    expect(listStoppedShards(forecast.impacts)).toEqual(listSilentShards(run));
   });
 
   it("are rebuilt as previewed", () => {
     const run = start({}, { healAfter: seconds(1) });
     const { sharded, config } = look(run);
     runAfter(run, 3, crash(1));
-    expect(predictRepairs(sharded, config, [m(1)])?.outlooks[0]).toBe(`rebuilt on m${run.sharded.state.table[0]?.[2]}`);
+    expect(predictRepairs(sharded, config, [m(1)])?.repairLabels[0]).toBe(
+      `rebuilt on m${run.sharded.state.table[0]?.[2]}`,
+    );
   });
 
   it.each([{}, { lease: millis(400) }, { minInSync: 2 }])(
@@ -144,7 +146,7 @@ describe("shards with a controller", () => {
   it("get short stories without elections under random faults", () => {
     const problems = new Set<string>();
     const check = (run: ShardedRun): void => {
-      for (const { story, labels } of [look(run), look(run, { what: "dies", machine: m(2) })]) {
+      for (const { story, labels } of [look(run), look(run, { kind: "dies", machine: m(2) })]) {
         for (const problem of findStyleProblems(story)) problems.add(problem);
         expect(JSON.stringify([story, labels])).not.toMatch(/\bvot|\belect|majority|candidate|needs 1 /);
       }
@@ -171,9 +173,9 @@ describe("shards whose machines run the controller", () => {
     const run = start(options, { machines });
     for (const id of replicaIds(machines - 1)) {
       const { sharded, config, clients } = look(run);
-      const forecast = predictOutage(sharded, config.cluster, clients, { what: "dies", machine: id });
+      const forecast = predictOutage(sharded, config.cluster, clients, { kind: "dies", machine: id });
       runAfter(run, 8, crash(id));
-      expect(listStoppedShards(present(forecast, "a forecast").fates), `m${id}`).toEqual(listSilentShards(run));
+      expect(listStoppedShards(assertDefined(forecast, "a forecast").impacts), `m${id}`).toEqual(listSilentShards(run));
     }
   });
 
@@ -207,15 +209,16 @@ describe("shards whose machines run the controller", () => {
           runAfter(run, 0.15);
           const { story, sharded } = look(run);
           const text = formatStory(story);
-          const { leader, election } = present(run.sharded.state.controllerView, "the members");
+          const { leader, election } = assertDefined(run.sharded.state.controllerView, "the members");
           expect(findStyleProblems(story)).toEqual([]);
           if (/majority/.test(text)) expect(leader ?? election, text).toBeUndefined();
           if (/election|members elect/.test(text)) expect(election, text).toBeDefined();
-          const isTakingOver = sharded.shards.some(({ copies }) =>
-            copies.some(({ alive, status }) => alive && status.takeover),
+          const isTakingOver = sharded.shards.some(({ replicas }) =>
+            replicas.some(({ alive, status }) => alive && status.takeover),
           );
           if (/promotion/.test(text)) expect(isTakingOver, text).toBe(true);
-          if (/is isolated\. All|controller is isolated/.test(text)) expect(sharded.cuts, text).not.toEqual([]);
+          if (/is isolated\. All|controller is isolated/.test(text))
+            expect(sharded.disconnectedLinks, text).not.toEqual([]);
         }
         const { story } = look(run);
         runAfter(run, 3);

@@ -1,9 +1,9 @@
 // Checks the stories of a sharded cluster against the model's state under random faults.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { kindOfCluster, type ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { shardNamed } from "../../../../src/model/protocol/shards/shards.ts";
@@ -43,13 +43,13 @@ class ShardedGroundTruth {
 
   /** Whether a client can reach a replica of the shard that could win an election. */
   electsForShops(shard: number): boolean {
-    const truth = present(this.shards[shard], "a shard");
+    const truth = assertDefined(this.shards[shard], "a shard");
     return truth.members.some(({ id }) => truth.canWin(id) && truth.clients.some((shop) => truth.linked(shop, id)));
   }
 
   /** Whether the shard could accept writes, but only at replicas that no client reaches. */
   isBeyondShops(shard: number): boolean {
-    const truth = present(this.shards[shard], "a shard");
+    const truth = assertDefined(this.shards[shard], "a shard");
     const couldSave = truth.someoneSaves || truth.members.some(({ id }) => truth.canWin(id));
     return couldSave && this.stuck.includes(shard) && (truth.unled || !this.electsForShops(shard));
   }
@@ -168,17 +168,17 @@ function wrongIn({ sentence, reason, note = "" }: Story, truth: ShardedGroundTru
 function storyOf(run: ShardedRun): Story {
   const facts = createViewStore().getState();
   const frame = captureShardedFrame(run);
-  const sharded = present(frame.sharded, "a store");
-  const { cuts } = aggregateShards(frame, sharded, facts);
+  const sharded = assertDefined(frame.sharded, "a store");
+  const { disconnectedLinks } = aggregateShards(frame, sharded, facts);
   const told = {
-    sharded: { ...sharded, cuts },
+    sharded: { ...sharded, disconnectedLinks },
     config: frame.config,
     clients: listClientSummaries(run),
     lanes: facts.lanes,
-    playing: true,
+    isPlaying: true,
     virtualNow: run.at,
   };
-  return present(narrateShardOverview(told), "a story");
+  return assertDefined(narrateShardOverview(told), "a story");
 }
 
 const RUNS: readonly (readonly [ReplicationMode, number])[] = [
@@ -201,7 +201,7 @@ describe("the story of a sharded cluster", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1, { count: 1 }), tinyDataset);
     run.runUntil(seconds(1));
     const [empty] = replicaIds(6).filter((machine) => !run.sharded.state.table.flat().includes(machine));
-    run.command({ kind: "crash", replicaId: present(empty, "a machine without a copy") });
+    run.command({ kind: "crash", replicaId: assertDefined(empty, "a machine without a copy") });
     expect(storyOf(run).reason).toBe("No shard has a replica there.");
   });
 
@@ -259,7 +259,7 @@ describe("the story of a sharded cluster", () => {
     );
     const trouble = randomMachineFaults(seed, 6, seconds(10)).filter(({ command }) => KINDS.has(command.kind));
     const told = new Set<string>();
-    for (let at = millis(500); at < seconds(11); at = after(at, millis(430))) {
+    for (let at = millis(500); at < seconds(11); at = addTime(at, millis(430))) {
       for (const due of trouble.filter((timed) => timed.at < at && timed.at >= run.at)) {
         if (
           due.command.kind !== "aimed" &&

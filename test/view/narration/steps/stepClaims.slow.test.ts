@@ -1,6 +1,6 @@
 // Steps through random faults in every type of cluster, and checks each picture and caption.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaIds } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
 import type { UserCommand } from "../../../../src/model/protocol/commands.ts";
@@ -42,19 +42,24 @@ function pickFault(pick: Pick, replicas: number, factor: number): UserCommand {
 
 /** What the stage draws, apart from everything that the clock alone moves. */
 function summarizePicture(
-  { flights, shardFlights, replicas, cuts, clients, sharded, virtualNow }: Frame,
+  { flights, shardFlights, replicas, disconnectedLinks, clients, sharded, virtualNow }: Frame,
   isOverview: boolean,
 ) {
   const messages = (isOverview ? (shardFlights ?? []) : [flights]).map((all) =>
     all.filter(({ lostAt, deliverAt }) => (lostAt ?? deliverAt) >= virtualNow).map(({ id }) => id),
   );
   if (isOverview)
-    return JSON.stringify([messages, sharded?.machines, sharded?.cuts, sharded?.shards.map(({ copies }) => copies)]);
+    return JSON.stringify([
+      messages,
+      sharded?.machines,
+      sharded?.disconnectedLinks,
+      sharded?.shards.map(({ replicas: copies }) => copies),
+    ]);
   const states = replicas.map(({ alive, status, queueDepth }) => [
     ...[alive, status.role, status.currentTerm, status.commitIndex, status.lastApplied, status.digest],
     ...[status.conditions, status.inboxDepth, queueDepth],
   ]);
-  return JSON.stringify([messages, states, cuts, clients]);
+  return JSON.stringify([messages, states, disconnectedLinks, clients]);
 }
 
 describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => {
@@ -79,12 +84,13 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
     for (let round = 0; round < 4; round += 1) {
       for (const pause of [pick(7, 60), pick(150, 450)]) {
         const fault = pickFault(pick, replicas, 2 * round + (pause < 100 ? 2 : 3));
-        const { cuts } = walk.frame.sharded ?? walk.frame;
-        const isRepeated = fault.kind === "cut" && cuts.some(({ from, to }) => from === fault.from && to === fault.to);
+        const { disconnectedLinks } = walk.frame.sharded ?? walk.frame;
+        const isRepeated =
+          fault.kind === "cut" && disconnectedLinks.some(({ from, to }) => from === fault.from && to === fault.to);
         if (!isRepeated) await walk.give(fault);
         await walk.wait(pause);
       }
-      if (walk.frame.cuts.length > 0) await walk.give({ kind: "heal" });
+      if (walk.frame.disconnectedLinks.length > 0) await walk.give({ kind: "heal" });
       for (const replicaId of replicaIds(replicas))
         await walk.give({ kind: "restart", replicaId }, { kind: "resume", replicaId });
       await walk.wait(80);
@@ -100,12 +106,12 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
       hashes.push(describePlace());
       expect(await walk.step()).toBe(true);
       const { frame, caption } = walk;
-      const step = present(frame.stepped?.step, "a step");
+      const step = assertDefined(frame.stepOutcome?.step, "a step");
       const names =
-        frame.sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
+        frame.sharded?.shards[step.shard]?.replicas.map(({ machine }) => machine && machineName(machine)) ?? [];
       const found = oracle(step, names, { ...getEventContext(walk.store.getState()), isSharded: isOverview })(caption);
       if (summarizePicture(before, isOverview) === summarizePicture(frame, isOverview)) found.push("no change");
-      if (present(walk.story, "a caption").sentence.length > 60) found.push("too long");
+      if (assertDefined(walk.story, "a caption").sentence.length > 60) found.push("too long");
       for (const problem of found) problems.add(`${problem} <${caption}>`);
     }
     expect([...problems]).toEqual([]);
@@ -125,7 +131,11 @@ it("finds a wrong name, a wrong number and an unknown sentence in a caption", as
   );
   await walk.stepUntil(/r3 votes for r2 in term 2/);
   const oracle = createStepOracle((await walk.session.inputs()).inputs);
-  const listFalse = oracle(present(walk.frame.stepped?.step, "a step"), [], getEventContext(walk.store.getState()));
+  const listFalse = oracle(
+    assertDefined(walk.frame.stepOutcome?.step, "a step"),
+    [],
+    getEventContext(walk.store.getState()),
+  );
   expect(listFalse(walk.caption)).toEqual([]);
   expect(listFalse("r3 votes for r1 in term 2. r3 adopts term 3. r3 is happy.")).toHaveLength(3);
 });

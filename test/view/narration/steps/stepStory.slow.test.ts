@@ -1,8 +1,8 @@
 // Acts out the figures of a Raft lecture step by step, and reads the captions.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
-import { after, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { startStepWalk } from "../../../support/stepWalk.ts";
 
@@ -89,7 +89,7 @@ it.each([
 it("stops at a routine reply only while it is inspected", async () => {
   const walk = await start();
   await walk.stepUntil(/r2 receives a heartbeat/);
-  const reply = present(
+  const reply = assertDefined(
     walk.frame.flights.findLast(({ from }) => from === replicaId(2)),
     "the reply",
   );
@@ -106,7 +106,7 @@ it("drops the caption after a command, and says when nothing is left", async () 
   await walk.give(to("crash", 1), to("crash", 2), to("crash", 3));
   expect(walk.story).toBeUndefined();
   expect(await walk.step()).toBe(false);
-  expect(walk.frame.stepped?.isAtEnd).toBe(true);
+  expect(walk.frame.stepOutcome?.isAtEnd).toBe(true);
   await walk.give(to("restart", 1));
   expect(await walk.step()).toBe(true);
 });
@@ -119,8 +119,8 @@ it("steps in a long run, and stays within a lesson's limit", async () => {
   await walk.step("back");
   await walk.step();
   expect(walk.frame.runHash).toBe(runHash);
-  const limit = after(virtualNow, millis(0.01));
-  await walk.session.hold(limit);
+  const limit = addTime(virtualNow, millis(0.01));
+  await walk.session.holdAt(limit);
   await walk.step();
   expect(walk.frame.virtualNow).toBe(limit);
 });
@@ -135,7 +135,7 @@ it("does not blame a split vote when no majority is left", async () => {
 it("shows a forced timeout even if a heartbeat is due in the same instant", async () => {
   const walk = await start();
   await walk.give(to("timeOut", 2));
-  await walk.session.seekStep("next", { shard: 0, commanded: replicaId(2) });
+  await walk.session.seekStep("next", { shard: 0, commandTarget: replicaId(2) });
   await walk.look();
   expect(walk.story?.sentence).toBe("r2 has timed out, and asks for votes.");
 });
@@ -143,5 +143,5 @@ it("shows a forced timeout even if a heartbeat is due in the same instant", asyn
 it("gives a step up if the user plays the run meanwhile", async () => {
   const { session } = await start();
   const [result] = await Promise.all([session.seekStep("next", { shard: 0 }), session.play()]);
-  expect([result, (await session.pull()).playing]).toEqual(["given up", true]);
+  expect([result, (await session.pull()).isPlaying]).toEqual(["given up", true]);
 });

@@ -52,7 +52,7 @@ function watchHeal(cluster: object, leader: string, others: readonly string[], m
     const frame =
       run instanceof ShardedRun ? captureShardedFrame(run) : run instanceof InlineRun && captureRunFrame(run);
     if (frame === false) throw new Error("The run is of an unknown kind.");
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
     const state = store.getState();
     const marks = selectTimelineMarks(state).filter(({ event }) => event.fact.kind === "writeLost");
     return {

@@ -1,9 +1,9 @@
 // A note that asks the user to wait for the next write disappears once that write is acknowledged.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, type ReplicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
-import { after, type Micros, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
@@ -40,16 +40,16 @@ function waitsAfterCut(seed: number, mode: ReplicationMode, oneWay: Micros) {
   );
   const store = createViewStore();
   const apply = createFrameApplier(store);
-  run.runUntil(after(seconds(4), millis(nextBelow(rng, 1_000))));
-  const leader = present(new ClusterOracle(run).leaders[0], "a leader");
+  run.runUntil(addTime(seconds(4), millis(nextBelow(rng, 1_000))));
+  const leader = assertDefined(new ClusterOracle(run).leaders[0], "a leader");
   run.command({ kind: "partition", groups: [[leader, clientId(leader)]] });
   let since: { readonly at: Micros; readonly note: string } | undefined;
   const shown = new Set<string>();
   const late: Micros[] = [];
-  for (let at = run.state.now; at < seconds(14); at = after(at, millis(100))) {
+  for (let at = run.state.now; at < seconds(14); at = addTime(at, millis(100))) {
     run.runUntil(at);
     const frame = captureRunFrame(run);
-    apply({ ...frame, frame, cut: undefined });
+    apply({ ...frame, frame, branchPoint: undefined });
     const { note = "" } = selectStory(store.getState());
     const [, who, what] = WAITING.exec(note) ?? [];
     if (who === undefined) {

@@ -1,9 +1,9 @@
 // An isolated replica's endless elections produce one feed row, one timeline mark and one story.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId, replicaIds, term } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
-import { after, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
@@ -36,7 +36,7 @@ const words = (events: readonly ClusterEvent[]) => buildFeedRows(events).map((ro
 
 /** Plays a run with one isolated replica and returns the resulting view state. */
 function runWithIsolatedReplica(seed: number, replicaCount: number, preVote: boolean) {
-  const alone = present(replicaIds(replicaCount)[seed % replicaCount], "a replica");
+  const alone = assertDefined(replicaIds(replicaCount)[seed % replicaCount], "a replica");
   const rules = { ...DEFAULT_CLUSTER.rules, preVote };
   const cluster = { ...DEFAULT_CLUSTER, replicaCount, rules, writeQuorum: majorityOf(replicaCount) };
   const workload = { ...DEFAULT_WORKLOAD, dataset: "colours" } as const;
@@ -46,12 +46,12 @@ function runWithIsolatedReplica(seed: number, replicaCount: number, preVote: boo
   const sentences: string[] = [];
   const play = (until: number) => {
     for (let at = run.state.now; at < until; ) {
-      at = after(at, millis(100));
+      at = addTime(at, millis(100));
       run.runUntil(at);
-      const travelled = { end: run.state.now, fact: run.state.facts.last, branch: 0 };
-      const clock = { runId: 1, playing: true, playbackRate: 1, reachedRate: 1, failure: undefined, travelled };
+      const extent = { end: run.state.now, lastSequence: run.state.eventSequence.last, branch: 0 };
+      const clock = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent };
       const frame = buildFrame(run.state, clock);
-      apply({ frame, ...frame, cut: undefined });
+      apply({ frame, ...frame, branchPoint: undefined });
       const { sentence } = selectStory(store.getState());
       if (sentences.at(-1) !== sentence) sentences.push(sentence);
     }
@@ -89,7 +89,7 @@ describe("an isolated replica", () => {
       ]);
       const marks = state.lanes.marks.filter(({ event }) => ofIt(event));
       expect(marks).toHaveLength(preVote ? 0 : 1);
-      const next = findNextKeyEvent(state, present(held[0], "its first election").at);
+      const next = findNextKeyEvent(state, assertDefined(held[0], "its first election").at);
       expect(next === undefined ? undefined : getElectionCandidate(next)).not.toBe(alone);
       expect(sentences).toHaveLength(1);
     },
@@ -119,7 +119,7 @@ describe("failed elections", () => {
     const events = [stands(r3, 2), stands(r3, 3), done({ kind: "crash", replicaId: r3 }), stands(r3, 4), stands(r3, 5)];
     expect(findFailedElectionStreaks(events).map(({ elections }) => elections.length)).toEqual([2, 2]);
     const row = Array.from({ length: 6 }, (_, n) => stands(r3, 2 + n));
-    const fact = present(row[3], "the fourth").sequence;
+    const fact = assertDefined(row[3], "the fourth").sequence;
     expect(findFailedElectionStreaks(row, fact).map(({ elections }) => elections.length)).toEqual([4, 2]);
   });
 
@@ -133,8 +133,8 @@ describe("failed elections", () => {
       const rng = rngStream(seed, Stream.faults, 44);
       const ids = [r1, r2, r3];
       const events = Array.from({ length: 40 }, (_, n): ClusterEvent => {
-        const id = present(ids[nextBelow(rng, 3)], "a replica");
-        const other = present(ids[nextBelow(rng, 3)], "a replica");
+        const id = assertDefined(ids[nextBelow(rng, 3)], "a replica");
+        const other = assertDefined(ids[nextBelow(rng, 3)], "a replica");
         const inTerm = term(n + 1);
         const choices = [
           () => stands(id, n + 1),
@@ -145,9 +145,9 @@ describe("failed elections", () => {
           () => replicaEvent(id, { kind: "leaderHeard", term: inTerm, leader: other }),
           () => done({ kind: "crash", replicaId: id }),
         ];
-        return present(choices[nextBelow(rng, choices.length)], "a choice")();
+        return assertDefined(choices[nextBelow(rng, choices.length)], "a choice")();
       });
-      const told = buildFeedRows(events, { fact: events[nextBelow(rng, 40)]?.sequence }).flatMap((row) =>
+      const told = buildFeedRows(events, { lastEventSequence: events[nextBelow(rng, 40)]?.sequence }).flatMap((row) =>
         getRowEvents(row),
       );
       expect(told.toSorted((a, b) => a.sequence - b.sequence)).toEqual(events);

@@ -1,6 +1,6 @@
 // Both writes of a conflict are labelled on the timeline.
 import { expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { conflictsIn } from "../../../../src/model/observers/leaderless/conflictOutcomes.ts";
 import { addConflictMarks } from "../../../../src/view/store/leaderless/conflictMarks.ts";
@@ -9,7 +9,7 @@ import { runPartitionedWorkload } from "../../../support/divergedClusters.ts";
 
 it("marks each write once", () => {
   const run = runPartitionedWorkload(1, "lastWrite");
-  const { id, texts } = present(conflictsIn(run.state).shown, "a conflict");
+  const { id, texts } = assertDefined(conflictsIn(run.state).selected, "a conflict");
   const [earlier, later] = texts;
   if (earlier === undefined || later === undefined) throw new Error("two texts are expected");
   const conflict = { at: seconds(60), since: seconds(1), id, count: 2, texts: [earlier, later] } as const;

@@ -46,7 +46,7 @@ function scene(ask: SceneQuestion | undefined): Scene {
 }
 
 const lesson: GuidedLesson = {
-  facts: { chapter: 1, question: "?", minutes: 5, lecture: undefined, takeHome: "!", tryThis: "" },
+  metadata: { chapter: 1, question: "?", minutes: 5, lecture: undefined, takeHome: "!", tryThis: "" },
   scenes: [scene(undefined), scene(question)],
   until: seconds(5),
 };

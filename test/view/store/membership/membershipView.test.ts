@@ -99,7 +99,7 @@ describe("the story after a membership request", () => {
     run.command(command);
     run.runFor(time);
     const [store, frame] = [createViewStore(), captureRunFrame(run)];
-    createFrameApplier(store)({ ...frame, frame, cut: undefined });
+    createFrameApplier(store)({ ...frame, frame, branchPoint: undefined });
     return selectStory(store.getState());
   }
 

@@ -1,7 +1,7 @@
 // Checks the preview's results and notes against the replicas' actual data and the ground truth.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import {
   clientId,
   clientIds,
@@ -12,7 +12,7 @@ import {
   term,
 } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
-import { after, millis, seconds } from "../../../../src/base/units.ts";
+import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { queryReplica } from "../../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
@@ -34,13 +34,13 @@ import { withMonitor } from "../../../support/withMonitor.ts";
 const K = 4;
 
 function storeOf(run: InlineRun, id: ReplicaId): ReadonlyMap<string, Item> {
-  return present(run.replicas.get(id), "a running server").store.items;
+  return assertDefined(run.replicas.get(id), "a running server").store.items;
 }
 
 function randomFault(rng: RngState): Command {
-  const id = present(replicaIds(3)[nextBelow(rng, 3)], "a server");
+  const id = assertDefined(replicaIds(3)[nextBelow(rng, 3)], "a server");
   const near = [...replicaIds(3), ...clientIds(3)].filter(() => nextChance(rng, 0.5));
-  const item = present(tinyDataset.items[nextBelow(rng, tinyDataset.items.length)], "an item");
+  const item = assertDefined(tinyDataset.items[nextBelow(rng, tinyDataset.items.length)], "an item");
   const choices: readonly Command[] = [
     { kind: "crash", replicaId: id },
     { kind: "restart", replicaId: id },
@@ -52,7 +52,7 @@ function randomFault(rng: RngState): Command {
     { kind: "write", client: clientId(1), draft: { kind: "delete", id: item.id } },
     { kind: "write", client: clientId(2), draft: { kind: "delete", id: item.id } },
   ];
-  return present(choices[nextBelow(rng, choices.length)], "a trouble");
+  return assertDefined(choices[nextBelow(rng, choices.length)], "a trouble");
 }
 
 /** The false claim about `product`; undefined when all of them hold. */
@@ -63,15 +63,15 @@ function faultOf(
   best: readonly string[],
   shown: readonly string[],
 ): string | undefined {
-  const { item, isShown, now } = product;
-  const saved = monitorOf(run.state).truth.truth.get(item.id);
+  const { item, isShown, current } = product;
+  const saved = monitorOf(run.state).truth.latestById.get(item.id);
   const held = storeOf(run, server).get(item.id);
   const isCurrent = held !== undefined && saved !== undefined && compareVersions(held.version, saved.version) === 0;
   const isOlder = saved !== undefined && (held === undefined || compareVersions(held.version, saved.version) < 0);
   const { doomed, pending } = computeLosses(run.state, monitorOf(run.state));
   const isAtRisk = saved?.write !== undefined && pending.includes(saved.write);
-  const isLost = saved?.write !== undefined && (saved.write.lost || doomed.has(saved.write));
-  const words = getProductNote(product)?.words ?? "";
+  const isLost = saved?.write !== undefined && (saved.write.isLost || doomed.has(saved.write));
+  const words = getProductNote(product)?.label ?? "";
   const holds = (() => {
     if (words === "") return isShown && isCurrent && saved.item !== undefined;
     if (words === "shown instead")
@@ -94,7 +94,7 @@ function faultOf(
       case "renamed to":
       case "stale description":
       case "stale":
-        return isShown && isOlder && !isLost && saved?.item?.payload === now;
+        return isShown && isOlder && !isLost && saved?.item?.payload === current;
       case "its latest update was lost":
         return isShown && isLost && !isAtRisk && saved?.item !== undefined;
       case "hidden by a newer write":
@@ -117,20 +117,21 @@ async function read(seed: number, mode: "asynchronous" | "quorum") {
   const met = new Set<string>();
   const stores: SearchableRun = {
     isExact: true,
-    look: async (id, name, ...about) => queryReplica(present(run.replicas.get(id), "a running server"), name, ...about),
+    query: async (id, name, ...about) =>
+      queryReplica(assertDefined(run.replicas.get(id), "a running server"), name, ...about),
   };
-  for (let at = seconds(1); at <= seconds(14); at = after(at, millis(170))) {
+  for (let at = seconds(1); at <= seconds(14); at = addTime(at, millis(170))) {
     run.runUntil(at);
     if (nextChance(rng, 0.3)) run.command(randomFault(rng));
     const angle = nextBelow(rng, 628) / 100;
     const comparison = await compareSearch(run.state, stores, Float32Array.of(Math.cos(angle), Math.sin(angle)), K);
-    const best = comparison.truth.map(({ id }) => id);
+    const best = comparison.trueNearest.map(({ id }) => id);
     for (const answer of comparison.answers.filter(({ alive }) => alive)) {
       const { products, isWrong } = markResults(comparison, answer);
       const shown = products.filter(({ isShown }) => isShown).map(({ item }) => item.id);
       expect(shown).toEqual(answer.neighbours.map(({ id }) => id));
       for (const product of products) {
-        met.add(getProductNote(product)?.words ?? "");
+        met.add(getProductNote(product)?.label ?? "");
         const fault = faultOf(run, answer.replicaId, product, best, shown);
         if (fault !== undefined) faults.push(`${at} ${fault}`);
       }
@@ -174,15 +175,15 @@ describe("marked results", () => {
     const comparison: SearchComparison = {
       at: seconds(1),
       k: 2,
-      truth: [found("a", 0.9, 3), found("b", 0.8, 1)],
+      trueNearest: [found("a", 0.9, 3), found("b", 0.8, 1)],
       answers: [
         { replicaId: r1, alive: true, vectorCount: 2, neighbours: [found("gone", 1, 1), found("a", 0.7, 1)] },
         { replicaId: r2, alive: true, vectorCount: 2, neighbours: [found("a", 0.9, 3), found("b", 0.8, 1)] },
       ],
-      standing: [
-        { id: "gone", version: version(2), deleted: true, lost: false },
-        { id: "a", version: version(3), deleted: false, lost: false },
-        { id: "b", version: version(1), deleted: false, lost: false },
+      latestItems: [
+        { id: "gone", version: version(2), deleted: true, isLost: false },
+        { id: "a", version: version(3), deleted: false, isLost: false },
+        { id: "b", version: version(1), deleted: false, isLost: false },
       ],
     };
     const idsOf = (isConfirmed: boolean) =>

@@ -8,7 +8,7 @@ import { type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { stepClient } from "../../../../src/model/client/client.ts";
 import type { ClientRequest } from "../../../../src/model/client/state.ts";
 import { validateUserCommand } from "../../../../src/model/cluster/commandTargets.ts";
-import { InlineRun, type Stepping } from "../../../../src/model/cluster/inlineRun.ts";
+import { InlineRun, type StepMode } from "../../../../src/model/cluster/inlineRun.ts";
 import { hasLog } from "../../../../src/model/cluster/replicaRuntime.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
@@ -25,11 +25,11 @@ import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
 const POLICIES: readonly ReadPolicy[] = ["any", "session", "bounded"];
-const ask: ClientRequest = { kind: "read", question: { kind: "get", id: "c-1" } };
+const request: ClientRequest = { kind: "read", question: { kind: "get", id: "c-1" } };
 
 function pictureOf(run: InlineRun): Frame {
-  const travelled = { end: run.state.now, fact: 0, branch: 0 };
-  const playback = { runId: 1, playing: true, playbackRate: 1, reachedRate: 1, failure: undefined, travelled };
+  const extent = { end: run.state.now, lastSequence: 0, branch: 0 };
+  const playback = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent };
   return buildFrame(run.state, playback);
 }
 
@@ -37,7 +37,7 @@ function pictureOf(run: InlineRun): Frame {
 function reallyAsked({ state }: InlineRun, client: ClientFrame, at: Micros) {
   const machine = structuredClone(state.clients[clientSlotOf(client.clientId)]);
   if (machine === undefined) throw new Error("there is no such client");
-  const effects = stepClient(machine, { kind: "ask", ask }, at, state.config);
+  const effects = stepClient(machine, { kind: "ask", request }, at, state.config);
   return effects.find((effect) => effect.kind === "send");
 }
 
@@ -67,7 +67,8 @@ function canAnswer(run: InlineRun, id: ReplicaId, { clientId }: ClientFrame): bo
   const replica = run.replicas.get(id);
   const { links } = run.state.network;
   const isCut = [...links.values()].some(
-    ({ from, to, cut }) => cut && ((from === clientId && to === id) || (from === id && to === clientId)),
+    ({ from, to, isDisconnected }) =>
+      isDisconnected && ((from === clientId && to === id) || (from === id && to === clientId)),
   );
   if (replica === undefined || !hasLog(replica)) return false;
   return !isCut && !replica.conditions.paused && replica.quarantinedUntil === undefined;
@@ -87,7 +88,7 @@ function randomExtraFault(rng: RngState): Command {
   return { kind: "setPolicy", readPolicy, stalenessBound: millis(1 + nextBelow(rng, 300)) };
 }
 
-const RUNS: readonly (readonly [seed: number, stepping: Stepping])[] = [
+const RUNS: readonly (readonly [seed: number, stepping: StepMode])[] = [
   [8, "event"],
   [5, "window"],
   [3, "event"],
@@ -111,7 +112,7 @@ it.each(RUNS.slice(0, caseCount(4, 1)))(
       if (sent === undefined) return;
       const said = predictRead(frame, client.clientId);
       expect(client.readsAt).toBe(sent.to);
-      if (frame.replicas[sent.to - 1]?.refuses === true && said.replicaId !== undefined) {
+      if (frame.replicas[sent.to - 1]?.refusesConnections === true && said.replicaId !== undefined) {
         expect(canAnswer(run, said.replicaId, client)).toBe(true);
         return;
       }

@@ -27,28 +27,28 @@ function neighbour(id: string, index = 1): JudgedNeighbour {
   return { id, score: 1, version, item: { id, version, embedding, payload } };
 }
 
-type Standing = SearchComparison["standing"][number];
+type Standing = SearchComparison["latestItems"][number];
 
 function asked(
-  truth: readonly JudgedNeighbour[],
+  trueNearest: readonly JudgedNeighbour[],
   answer: readonly JudgedNeighbour[],
   standing: readonly Partial<Standing>[] = [],
   alive = true,
 ): SearchComparison {
-  const known = truth.map(({ id, version }) => ({ id, version, deleted: false, lost: false }));
+  const known = trueNearest.map(({ id, version }) => ({ id, version, deleted: false, isLost: false }));
   const more = standing.map(({ id = "", ...rest }) => ({
     id,
     version: { term: term(1), logIndex: logIndex(9) },
     deleted: false,
-    lost: false,
+    isLost: false,
     ...rest,
   }));
   return {
     at: seconds(5),
     k: 3,
-    truth,
+    trueNearest,
     answers: [{ replicaId: r3, alive, neighbours: answer, vectorCount: 240 }],
-    standing: [...known.filter(({ id }) => more.every((other) => other.id !== id)), ...more],
+    latestItems: [...known.filter(({ id }) => more.every((other) => other.id !== id)), ...more],
   };
 }
 
@@ -100,7 +100,7 @@ describe("the recommendation list", () => {
     expect(explainRecommendations(lacking, summary())).toMatch(/now; when it was asked, it was missing Oak bowl\.$/);
     const lost = windowOf(
       asked(shelf, shelf.slice(0, 2), [
-        { id: "Oak bowl", lost: true, ...{ version: shelf[2]?.version ?? mug.version } },
+        { id: "Oak bowl", isLost: true, ...{ version: shelf[2]?.version ?? mug.version } },
       ]),
     );
     expect(lost.lost.map(({ id }) => id)).toEqual(["Oak bowl"]);
@@ -133,12 +133,12 @@ describe("the recommendation list", () => {
   it("distinguishes lost updates and lost deletes from staleness", () => {
     const version = { term: term(1), logIndex: logIndex(2) };
     const answer = [shelf[0] ?? mug, neighbour("Fern mug", 1), neighbour("Oak bowl", 3)];
-    const older = windowOf(asked(shelf, answer, [{ id: "Fern mug", lost: true, version }]));
+    const older = windowOf(asked(shelf, answer, [{ id: "Fern mug", isLost: true, version }]));
     expect(older.cards.map(({ mark }) => mark)).toEqual(["newerLost", undefined]);
     expect(explainRecommendations(older, summary({ lagEntries: 2 }))).toBe(
       "r3: the acknowledged update of Fern mug is permanently lost.",
     );
-    const back = windowOf(asked(shelf, answer, [{ id: "Fern mug", lost: true, deleted: true }]));
+    const back = windowOf(asked(shelf, answer, [{ id: "Fern mug", isLost: true, deleted: true }]));
     expect(back.cards[0]?.mark).toBe("deleteLost");
     expect(explainRecommendations(back, summary())).toBe(
       "r3: the acknowledged delete of Fern mug is permanently lost.",
@@ -156,8 +156,8 @@ describe("the recommendation list", () => {
       deleteLost: "lost",
     };
     for (let bits = 0; bits < 12; bits += 1) {
-      const [lost, deleted, index] = [(bits & 1) === 1, (bits & 2) === 2, 8 + (bits >> 2)];
-      const comparison = asked([mug], [neighbour("Fern mug", index)], [{ id: "Fern mug", lost, deleted }]);
+      const [isLost, deleted, index] = [(bits & 1) === 1, (bits & 2) === 2, 8 + (bits >> 2)];
+      const comparison = asked([mug], [neighbour("Fern mug", index)], [{ id: "Fern mug", isLost, deleted }]);
       const mark = windowOf(comparison).cards[0]?.mark;
       const cell = buildSearchTable(comparison).rows[0]?.cells[0];
       expect(mark === undefined ? undefined : tableMarks[mark], `${bits}`).toBe(cell?.mark);
@@ -189,9 +189,9 @@ describe("the recommendation list", () => {
     expect(getProductStatus(comparison, "Tin cup")).toBe("deleted");
     expect(getProductStatus(asked(shelf, [neighbour("New", 20), ...shelf]), "New")).toBe("unconfirmed");
     expect(getProductStatus(comparison, "Nobody’s")).toBe("nowhere");
-    const lost = asked(shelf, [...shelf, gone], [{ id: "Tin cup", deleted: true, lost: true }]);
+    const lost = asked(shelf, [...shelf, gone], [{ id: "Tin cup", deleted: true, isLost: true }]);
     expect(getProductStatus(lost, "Tin cup")).toBe("deleteLost");
-    expect(getProductStatus(asked([], shelf, [{ id: "Fern mug", lost: true }]), "Fern mug")).toBe("lost");
+    expect(getProductStatus(asked([], shelf, [{ id: "Fern mug", isLost: true }]), "Fern mug")).toBe("lost");
   });
 
   it("does not call the product missing when no replica answers", () => {
@@ -220,7 +220,7 @@ function withPolicy(readPolicy: ReadPolicy, parts: Partial<Frame> = {}): Frame {
 const dead = (frame: Frame, id: ReplicaId) =>
   frame.replicas.map((replica) => (replica.replicaId === id ? { ...replica, alive: false } : replica));
 const leader = healthyTrio.replicas.find(({ status }) => status.role === "leader")?.replicaId ?? r1;
-const home = healthyTrio.clients.find(({ clientId }) => clientId === c1)?.home ?? r1;
+const home = healthyTrio.clients.find(({ clientId }) => clientId === c1)?.homeReplica ?? r1;
 
 describe("the predicted responder", () => {
   it("is the client's own replica, none while that is down, and then the next replica", () => {
@@ -235,8 +235,10 @@ describe("the predicted responder", () => {
       replicaId: r2,
       reason: "c1 has not heard from r1 recently, so it asks r2, and any replica may answer.",
     });
-    const cuts = cutsBetween([[c1], [r1]]);
-    expect(predictRead(withPolicy("any", { cuts }), c1).reason).toMatch(/^c1 asks r1, which is unreachable\. /);
+    const disconnectedLinks = cutsBetween([[c1], [r1]]);
+    expect(predictRead(withPolicy("any", { disconnectedLinks }), c1).reason).toMatch(
+      /^c1 asks r1, which is unreachable\. /,
+    );
   });
 
   it("is the leader, or none if the client reaches no leader", () => {
@@ -247,11 +249,11 @@ describe("the predicted responder", () => {
 
   it("is not a leader that a majority cannot confirm", () => {
     const others = [r1, r2, r3].filter((id) => id !== leader);
-    const cuts = cutsBetween([[leader, c1], others]);
-    expect(predictRead(withPolicy("linearizable", { cuts }), c1).reason).toMatch(
+    const disconnectedLinks = cutsBetween([[leader, c1], others]);
+    expect(predictRead(withPolicy("linearizable", { disconnectedLinks }), c1).reason).toMatch(
       /reaches only 1 of the 2 replicas needed to confirm/,
     );
-    expect(predictRead(withPolicy("leader", { cuts }), c1).replicaId).toBe(leader);
+    expect(predictRead(withPolicy("leader", { disconnectedLinks }), c1).replicaId).toBe(leader);
   });
 
   const ahead = { term: term(3), logIndex: logIndex(999) };
@@ -274,8 +276,8 @@ describe("the predicted responder", () => {
     expect(answer.reason).toBe(
       "r1 asks all replicas and uses the first 2 replies. If they come from r1 and r2, r2 is the most up to date.",
     );
-    const cuts = cutsBetween([[home, c1], [r1, r2, r3].filter((id) => id !== home)]);
-    expect(predictRead(withPolicy("quorum", { cuts }), c1)).toMatchObject({
+    const disconnectedLinks = cutsBetween([[home, c1], [r1, r2, r3].filter((id) => id !== home)]);
+    expect(predictRead(withPolicy("quorum", { disconnectedLinks }), c1)).toMatchObject({
       replicaId: undefined,
       reason: "r1 reaches only 1 of the 2 replicas in a read quorum, so it cannot answer.",
     });

@@ -22,9 +22,9 @@ function neighbour(id: string, index = 1): JudgedNeighbour {
 }
 
 interface Parts {
-  readonly truth: readonly JudgedNeighbour[];
+  readonly trueNearest: readonly JudgedNeighbour[];
   readonly answers: readonly (readonly [ReplicaId, readonly JudgedNeighbour[], boolean?])[];
-  readonly standing?: readonly {
+  readonly latestItems?: readonly {
     readonly id: string;
     readonly index?: number;
     readonly deleted?: boolean;
@@ -32,25 +32,25 @@ interface Parts {
   }[];
 }
 
-function compare({ truth, answers, standing = [] }: Parts): SearchComparison {
-  const known = truth.map(({ id, version }) => ({ id, version, deleted: false, lost: false }));
-  const named = standing.map(({ id, index = 1, deleted = false, lost = false }) => ({
+function compare({ trueNearest, answers, latestItems = [] }: Parts): SearchComparison {
+  const known = trueNearest.map(({ id, version }) => ({ id, version, deleted: false, isLost: false }));
+  const named = latestItems.map(({ id, index = 1, deleted = false, lost = false }) => ({
     id,
     version: { term: term(1), logIndex: logIndex(index) },
     deleted,
-    lost,
+    isLost: lost,
   }));
   return {
     at: seconds(5),
-    k: truth.length,
-    truth,
+    k: trueNearest.length,
+    trueNearest,
     answers: answers.map(([replicaId, neighbours, alive = true]) => ({
       replicaId,
       alive,
       neighbours,
       vectorCount: 240,
     })),
-    standing: [...known.filter(({ id }) => !named.some((other) => other.id === id)), ...named],
+    latestItems: [...known.filter(({ id }) => !named.some((other) => other.id === id)), ...named],
   };
 }
 
@@ -60,13 +60,13 @@ function marks(comparison: SearchComparison, row: number) {
 
 describe("the search table", () => {
   it("shows ranks along a row, and full recall where all agree", () => {
-    const truth = [neighbour("a"), neighbour("b")];
+    const trueNearest = [neighbour("a"), neighbour("b")];
     const table = buildSearchTable(
       compare({
-        truth,
+        trueNearest,
         answers: [
-          [r1, truth],
-          [r2, truth],
+          [r1, trueNearest],
+          [r2, trueNearest],
         ],
       }),
     );
@@ -76,15 +76,15 @@ describe("the search table", () => {
     ]);
     expect(table.columns.map(({ recall }) => recall)).toEqual([2, 2]);
     expect(table.marks).toEqual([]);
-    expect(table.strangers).toEqual([]);
+    expect(table.extraRows).toEqual([]);
   });
 
   it("marks missing and stale items, and counts neither towards recall", () => {
-    const truth = [neighbour("a", 5), neighbour("b", 7)];
+    const trueNearest = [neighbour("a", 5), neighbour("b", 7)];
     const comparison = compare({
-      truth,
+      trueNearest,
       answers: [
-        [r1, truth],
+        [r1, trueNearest],
         [r2, [neighbour("b", 2)]],
       ],
     });
@@ -94,12 +94,12 @@ describe("the search table", () => {
   });
 
   it("marks a stored item as skipped, unless deleted items displaced it from a full answer", () => {
-    const truth = [neighbour("a", 5), { ...neighbour("b", 7), score: 0.5 }];
+    const trueNearest = [neighbour("a", 5), { ...neighbour("b", 7), score: 0.5 }];
     const skipping = (answer: readonly JudgedNeighbour[]) => {
       const comparison = compare({
-        truth,
+        trueNearest,
         answers: [[r1, answer]],
-        standing: [{ id: "gone", index: 9, deleted: true }],
+        latestItems: [{ id: "gone", index: 9, deleted: true }],
       });
       return { ...comparison, answers: comparison.answers.map((one) => ({ ...one, unanswered: ["b"] })) };
     };
@@ -111,37 +111,37 @@ describe("the search table", () => {
     expect(marks(pushed, 1)).toEqual(["displaced"]);
     expect(buildSearchTable(pushed).columns.map(summarizeSearchFaults)).toEqual(["1 displaced, 1 deleted"]);
     const isLost = (id: string) => id === "b";
-    const lost = { ...pushed, standing: pushed.standing.map((one) => ({ ...one, lost: isLost(one.id) })) };
+    const lost = { ...pushed, latestItems: pushed.latestItems.map((one) => ({ ...one, isLost: isLost(one.id) })) };
     expect(marks(lost, 1), "whoever still holds it has not lost it").toEqual(["displaced"]);
     expect(marks(skipping([neighbour("a", 5), { ...neighbour("gone"), score: 0.1 }]), 1)).toEqual(["skipped"]);
   });
 
   it("lists a deleted item that is still returned as a ghost", () => {
-    const truth = [neighbour("a")];
+    const trueNearest = [neighbour("a")];
     const comparison = compare({
-      truth,
+      trueNearest,
       answers: [[r1, [neighbour("gone"), neighbour("a")]]],
-      standing: [{ id: "gone", index: 3, deleted: true }],
+      latestItems: [{ id: "gone", index: 3, deleted: true }],
     });
-    expect(buildSearchTable(comparison).strangers.map(({ item, cells }) => [item.id, cells[0]?.mark])).toEqual([
+    expect(buildSearchTable(comparison).extraRows.map(({ item, cells }) => [item.id, cells[0]?.mark])).toEqual([
       ["gone", "ghost"],
     ]);
   });
 
   it("does not treat a newer, unacknowledged version as an error", () => {
     const comparison = compare({
-      truth: [neighbour("a", 5)],
+      trueNearest: [neighbour("a", 5)],
       answers: [[r1, [neighbour("a", 9), neighbour("new", 9)]]],
     });
     const table = buildSearchTable(comparison);
     expect(marks(comparison, 0)).toEqual(["unconfirmed"]);
     expect(table.columns[0]).toMatchObject({ recall: 1 });
-    expect(table.strangers[0]?.cells[0]).toMatchObject({ rank: 2, mark: "unconfirmed" });
+    expect(table.extraRows[0]?.cells[0]).toMatchObject({ rank: 2, mark: "unconfirmed" });
   });
 
   it("counts an item changed by a newer write towards recall, not as missing", () => {
-    const truth = [neighbour("a", 5), neighbour("b", 7)];
-    const behind = compare({ truth, answers: [[r1, [neighbour("a", 5)]]] });
+    const trueNearest = [neighbour("a", 5), neighbour("b", 7)];
+    const behind = compare({ trueNearest, answers: [[r1, [neighbour("a", 5)]]] });
     const ahead = { ...behind, answers: behind.answers.map((answer) => ({ ...answer, unconfirmed: ["b"] })) };
     expect(marks(ahead, 1)).toEqual(["unconfirmed"]);
     expect(
@@ -161,27 +161,27 @@ describe("the search table", () => {
   });
 
   it("marks a lost write only on replicas that lack it", () => {
-    const truth = [neighbour("a", 5)];
+    const trueNearest = [neighbour("a", 5)];
     const comparison = compare({
-      truth,
+      trueNearest,
       answers: [
-        [r1, truth],
+        [r1, trueNearest],
         [r2, []],
       ],
-      standing: [{ id: "a", index: 5, lost: true }],
+      latestItems: [{ id: "a", index: 5, lost: true }],
     });
     expect(marks(comparison, 0)).toEqual([1, "lost"]);
     expect(buildSearchTable(comparison).marks).toEqual(["lost"]);
   });
 
   it("leaves a dead replica's column empty and without marks", () => {
-    const truth = [neighbour("a")];
+    const trueNearest = [neighbour("a")];
     const table = buildSearchTable(
       compare({
-        truth,
+        trueNearest,
         answers: [
           [r1, [], false],
-          [r3, truth],
+          [r3, trueNearest],
         ],
       }),
     );
@@ -191,7 +191,7 @@ describe("the search table", () => {
       rank: undefined,
       mark: undefined,
       shift: 0,
-      moved: false,
+      isReordered: false,
     });
     expect(table.columns[0]).toMatchObject({ alive: false });
     expect(table.marks).toEqual([]);
@@ -200,26 +200,26 @@ describe("the search table", () => {
   it("orders unexpected items by their best rank", () => {
     const [a, b, x, y] = [neighbour("a"), neighbour("b"), neighbour("x"), neighbour("y")];
     const comparison = compare({
-      truth: [a, b],
+      trueNearest: [a, b],
       answers: [
         [r1, [a, y]],
         [r2, [x, a]],
       ],
-      standing: [{ id: "x" }, { id: "y" }],
+      latestItems: [{ id: "x" }, { id: "y" }],
     });
-    expect(buildSearchTable(comparison).strangers.map(({ item }) => item.id)).toEqual(["x", "y"]);
+    expect(buildSearchTable(comparison).extraRows.map(({ item }) => item.id)).toEqual(["x", "y"]);
   });
 });
 
 describe("rank differences", () => {
-  const truth = [neighbour("a", 5), neighbour("b", 5), neighbour("c", 5), neighbour("d", 5)];
+  const trueNearest = [neighbour("a", 5), neighbour("b", 5), neighbour("c", 5), neighbour("d", 5)];
   const cellsOf = (answer: readonly JudgedNeighbour[]) => {
-    const table = buildSearchTable(compare({ truth, answers: [[r1, answer]] }));
-    return table.rows.map(({ cells }) => [cells[0]?.shift, cells[0]?.moved]);
+    const table = buildSearchTable(compare({ trueNearest, answers: [[r1, answer]] }));
+    return table.rows.map(({ cells }) => [cells[0]?.shift, cells[0]?.isReordered]);
   };
 
   it("count as shifted, not moved, below a missing item", () => {
-    expect(cellsOf(truth.slice(1))).toEqual([
+    expect(cellsOf(trueNearest.slice(1))).toEqual([
       [0, false],
       [-1, false],
       [-1, false],
@@ -228,7 +228,7 @@ describe("rank differences", () => {
   });
 
   it("count as shifted below an unexpected item", () => {
-    const answer = [neighbour("x", 9), ...truth.slice(0, 3)];
+    const answer = [neighbour("x", 9), ...trueNearest.slice(0, 3)];
     expect(cellsOf(answer).slice(0, 3)).toEqual([
       [1, false],
       [1, false],
@@ -238,7 +238,7 @@ describe("rank differences", () => {
 
   it("count as moved for a stale version that ranks differently", () => {
     const older = { ...neighbour("a", 2) };
-    const moved = cellsOf([...truth.slice(1), older]);
+    const moved = cellsOf([...trueNearest.slice(1), older]);
     expect(moved).toEqual([
       [3, true],
       [-1, false],
@@ -265,19 +265,19 @@ describe("rank differences", () => {
   it("never mark an item at its true rank as moved", () => {
     // a is missing, so b is second as it should be: c has passed it.
     const order = compare({
-      truth,
+      trueNearest,
       answers: [
-        [r1, truth],
+        [r1, trueNearest],
         [r2, [neighbour("c", 5), neighbour("b", 5)]],
       ],
     });
-    const moved = buildSearchTable(order).rows.map(({ cells }) => cells[1]?.moved);
+    const moved = buildSearchTable(order).rows.map(({ cells }) => cells[1]?.isReordered);
     expect(moved).toEqual([false, false, true, false]);
   });
 
   it("mark nothing as moved if the relative order is correct", () => {
     for (let left = 0; left < 16; left += 1) {
-      const placed = truth.flatMap(({ id }, at) =>
+      const placed = trueNearest.flatMap(({ id }, at) =>
         (left >> at) & 1 ? [] : [{ id, trueRank: at + 1, isTrue: true, isInPlace: false }],
       );
       expect([...findReorderedItems(placed)]).toEqual([]);
@@ -287,13 +287,13 @@ describe("rank differences", () => {
   it("are summarized per replica, and a mere shift is not a difference", () => {
     const table = buildSearchTable(
       compare({
-        truth,
+        trueNearest,
         answers: [
-          [r1, truth],
+          [r1, trueNearest],
           [r2, [neighbour("gone"), neighbour("c", 5), neighbour("d", 1)]],
           [r3, [], false],
         ],
-        standing: [{ id: "gone", index: 3, deleted: true }],
+        latestItems: [{ id: "gone", index: 3, deleted: true }],
       }),
     );
     expect(table.columns.map(summarizeSearchFaults)).toEqual(["correct", "2 missing, 1 stale, 1 deleted", "down"]);

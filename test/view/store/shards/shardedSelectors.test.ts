@@ -61,7 +61,7 @@ describe("machines that join and leave", () => {
     run.runUntil(seconds(3));
     const { sharded, config } = now();
     expect(sharded.machines.map(({ id }) => id)).toEqual(machines);
-    expect(planRebalance(sharded, config, { what: "joins" })?.machine).toBe(8);
+    expect(planRebalance(sharded, config, { kind: "joins" })?.machine).toBe(8);
   });
 
   it("pass their clients to the next machine, so that a partition includes every client", () => {
@@ -80,32 +80,32 @@ describe("machines that join and leave", () => {
     const { run, now } = withSeventh();
     const past = now();
     run.runUntil(seconds(3));
-    const [moved] = run.sharded.state.arrived;
+    const [moved] = run.sharded.state.completedMoves;
     if (moved === undefined) throw new Error("No copy has moved.");
-    run.take({ command: { kind: "promote", replicaId: moved.copy }, shard: moved.shard });
+    run.applyCommand({ command: { kind: "promote", replicaId: moved.replica }, shard: moved.shard });
     run.runUntil(seconds(4));
     const factsAt = (frame: Frame, end: Micros, before: Parameters<typeof aggregateShards>[2]) => {
       if (frame.sharded === undefined) throw new Error("The frame is about no store.");
-      return aggregateShards({ ...frame, travelled: { ...frame.travelled, end } }, frame.sharded, before).allShards;
+      return aggregateShards({ ...frame, extent: { ...frame.extent, end } }, frame.sharded, before).allShards;
     };
     const newest = captureShardedFrame(run);
-    const { runId, travelled } = newest;
-    const allShards = factsAt(newest, seconds(4), { runId, travelled, allShards: undefined });
-    const back = factsAt({ ...newest, ...past }, seconds(4), { runId, travelled, allShards });
-    expect(back?.leaders[moved.shard]?.at(-1)).toMatchObject({ replicaId: moved.copy, machine: 7 });
+    const { runId, extent } = newest;
+    const allShards = factsAt(newest, seconds(4), { runId, extent, allShards: undefined });
+    const back = factsAt({ ...newest, ...past }, seconds(4), { runId, extent, allShards });
+    expect(back?.leaders[moved.shard]?.at(-1)).toMatchObject({ replicaId: moved.replica, machine: 7 });
   });
 
   it("are resolved correctly for a replica before and after it moves", () => {
     const { run, now } = withSeventh();
     const before = now().sharded.shards;
     run.runUntil(seconds(3));
-    const { arrived, shards } = now().sharded;
-    expect(arrived).toHaveLength(2);
-    for (const [shard, { copies }] of shards.entries()) {
-      for (const [slot, { machine = replicaId(50) }] of copies.entries()) {
-        const copy = { shard, copy: replicaId(slot + 1) };
-        expect(machineAt(arrived, copy, seconds(1), machine)).toBe(before[shard]?.copies[slot]?.machine);
-        expect(machineAt(arrived, copy, seconds(3), machine)).toBe(machine);
+    const { completedMoves, shards } = now().sharded;
+    expect(completedMoves).toHaveLength(2);
+    for (const [shard, { replicas }] of shards.entries()) {
+      for (const [slot, { machine = replicaId(50) }] of replicas.entries()) {
+        const copy = { shard, replica: replicaId(slot + 1) };
+        expect(machineAt(completedMoves, copy, seconds(1), machine)).toBe(before[shard]?.replicas[slot]?.machine);
+        expect(machineAt(completedMoves, copy, seconds(3), machine)).toBe(machine);
       }
     }
   });
@@ -113,10 +113,10 @@ describe("machines that join and leave", () => {
 
 it("calls the machine without clients the isolated one, if the sides are otherwise equal", () => {
   const machines = [{ id: 1 }, { id: 2 }];
-  const cuts = [
+  const disconnectedLinks = [
     { from: 1, to: 2 },
     { from: 2, to: 1 },
     { from: 101, to: 1 },
   ];
-  expect(findPartitionSides({ machines, cuts } as never)).toEqual([[2], [1]]);
+  expect(findPartitionSides({ machines, disconnectedLinks } as never)).toEqual([[2], [1]]);
 });

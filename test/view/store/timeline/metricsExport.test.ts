@@ -10,9 +10,9 @@ const facts: RunState = {
   ...createEmptyRunState(),
   counters: { ...aFrame().counters, acknowledgedWritesLost: 3 },
   requests: aFrame().requests,
-  customers: {
+  searchQuality: {
     ...{ right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 },
-    lastRightAt: seconds(5),
+    lastCorrectAt: seconds(5),
     stale: 5,
   },
   virtualNow: seconds(6),

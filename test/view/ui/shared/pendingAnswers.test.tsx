@@ -3,7 +3,7 @@
 import { act, render, renderHook, screen, waitFor } from "@testing-library/react";
 import type { ReactNode } from "react";
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { setTextQuery } from "../../../../src/view/controllers/search/search.ts";
 import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
@@ -23,7 +23,7 @@ async function renderInPage<Result>(useResult: () => Result) {
     act(() =>
       page.store
         .getState()
-        .chooseQuery({ ...query, label: "other", vector: present(query.vector, "a vector").toReversed() }),
+        .chooseQuery({ ...query, label: "other", vector: assertDefined(query.vector, "a vector").toReversed() }),
     );
   const wrapper = ({ children }: { children: ReactNode }) => <AppContext value={page}>{children}</AppContext>;
   return { ...page, askOther, wrapper, ...renderHook(useResult, { wrapper }) };

@@ -22,7 +22,7 @@ describe("the page", () => {
   it("shows cancellable progress while a run is opening", async () => {
     const { user, session, emit } = await renderApp({ frame: healthyTrio });
     const cancel = vi.spyOn(session, "cancelOpening");
-    await emit({ opening: { reached: seconds(30), end: seconds(120) } });
+    await emit({ loadProgress: { reachedAt: seconds(30), end: seconds(120) } });
     const card = within(await screen.findByRole("region", { name: "Computing a run" }));
     expect(card.getByRole("progressbar")).toHaveAttribute("value", String(seconds(30)));
     await user.click(card.getByRole("button", { name: "Cancel" }));
@@ -189,7 +189,7 @@ describe("keyboard shortcuts", () => {
   it("plays, steps, kills the leader and heals", async () => {
     const { user, session, emit } = await renderApp({ frame: partitionOfFive });
     await user.keyboard(" ");
-    expect(session.frame.playing).toBe(true);
+    expect(session.frame.isPlaying).toBe(true);
     await emit();
     await user.keyboard("w");
     expect(session.rates).toEqual([1]);
@@ -212,7 +212,7 @@ describe("keyboard shortcuts", () => {
     await user.tab();
     screen.getByRole("button", { name: /^Sync/ }).focus();
     await user.keyboard(" ");
-    expect(session.frame.playing).toBe(false);
+    expect(session.frame.isPlaying).toBe(false);
     expect(session.commands).toEqual([{ kind: "setMode", mode: "synchronous" }]);
   });
 
@@ -220,7 +220,7 @@ describe("keyboard shortcuts", () => {
     const { user, session } = await renderApp();
     await user.click(screen.getByRole("button", { name: /^Async/ }));
     await user.keyboard(" ");
-    expect(session.frame.playing).toBe(true);
+    expect(session.frame.isPlaying).toBe(true);
     expect(session.commands).toHaveLength(1);
   });
 
@@ -352,7 +352,7 @@ describe("a failure", () => {
     await user.click(banner.getByRole("button", { name: "Restart run" }));
     await waitFor(() => expect(session.opened).toHaveLength(1));
     expect(session.opened[0]?.inputs).toMatchObject({ config: { seed: 7, cluster: DEFAULT_CLUSTER }, commands: [] });
-    await waitFor(() => expect(session.frame.playing).toBe(true));
+    await waitFor(() => expect(session.frame.isPlaying).toBe(true));
   });
 });
 
@@ -361,7 +361,7 @@ describe("the counters", () => {
     const searches = { right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 };
     const { emit, user } = await renderApp();
     await openCounts(user);
-    await emit({ customers: { ...searches, lastRightAt: seconds(1), stale: 37 } });
+    await emit({ searchQuality: { ...searches, lastCorrectAt: seconds(1), stale: 37 } });
     const name = screen.getByRole("button", { name: "37 stale results" });
     expect(name.closest("dl")).toHaveTextContent(/37$/);
   });

@@ -202,19 +202,19 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   history: [
     withScene({ picture: "history", item: "p-001" }),
     onPage("view-history", async ({ session }) =>
-      expect(await session.ask("itemHistory", "p-001")).toMatchObject({ id: "p-001" }),
+      expect(await session.query("itemHistory", "p-001")).toMatchObject({ id: "p-001" }),
     ),
   ],
   logs: [withScene({ picture: "logs" }), onPage("view-logs", showsRole("img", <Diagram name="logs" />))],
   spacetime: [
     onPage("view-spacetime", async ({ session }) => {
-      const { events } = await session.ask("chronicle", { from: ZERO, to: seconds(1), limit: 1_000 });
+      const { events } = await session.query("chronicle", { from: ZERO, to: seconds(1), limit: 1_000 });
       expect(events).not.toEqual([]);
     }),
   ],
   conflictView: [
     onPage("view-conflicts", async ({ session }) =>
-      expect(await session.ask("conflicts", {})).toMatchObject({ items: [] }),
+      expect(await session.query("conflicts", {})).toMatchObject({ items: [] }),
     ),
   ],
   comparison: [onPage("view-compare", showsRole("table", <CompareView />))],
@@ -246,7 +246,7 @@ describe.each(Object.entries(CLUSTERS).filter(([name]) => isLongSuite || EVERY_C
         const message = feature && whyUnsupported(feature, config);
         if (message === undefined || command.kind === "aimed" || command.kind === "leftOut") continue;
         expect(await session.command(command, config.shards && shard)).toMatchObject({
-          taken: false,
+          isAccepted: false,
           problem: { message },
         });
       }

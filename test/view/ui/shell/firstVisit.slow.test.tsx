@@ -1,7 +1,7 @@
 // Tests the simplified page of a first visit, and how it reveals more controls.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { after, seconds } from "../../../../src/base/units.ts";
+import { addTime, seconds } from "../../../../src/base/units.ts";
 import { OPENING_STORY } from "../../../../src/view/narration/openingStory.ts";
 import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../../src/view/ui/shared/startup/earlyInput.ts";
 import { aConfig, healthyTrio, r1 } from "../../../support/frames.ts";
@@ -34,7 +34,7 @@ describe("the first screen", () => {
   });
 
   it("has 21 buttons outside the stage", async () => {
-    await renderApp({ frame: { ...healthyTrio, playing: true }, shows: "plain" });
+    await renderApp({ frame: { ...healthyTrio, isPlaying: true }, shows: "plain" });
     const controls = screen.getAllByRole("button").filter((control) => control.closest(".stage") === null);
     expect(controls).toHaveLength(21);
   });
@@ -94,19 +94,19 @@ describe("the first screen", () => {
       [2.5, "2.5×"],
       [0.2, "1/5×"],
     ] as const) {
-      await emit({ playing: true, playbackRate });
+      await emit({ isPlaying: true, playbackRate });
       expect(marked()).toHaveTextContent(name);
     }
   });
 
   it("adds step controls while paused, and offers a way back to now", async () => {
     const { user, session, emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    await emit({ playing: true });
+    await emit({ isPlaying: true });
     expect(screen.getByRole("button", { name: "slow" })).toBeVisible();
     expect(screen.queryByRole("button", { name: "Step forward" })).toBeNull();
     expect(screen.queryByRole("button", { name: "Back to now" })).toBeNull();
-    const end = after(healthyTrio.virtualNow, seconds(2));
-    await emit({ playing: false, travelled: { ...healthyTrio.travelled, end } });
+    const end = addTime(healthyTrio.virtualNow, seconds(2));
+    await emit({ isPlaying: false, extent: { ...healthyTrio.extent, end } });
     expect(screen.getByRole("button", { name: "slow" })).toBeVisible();
     await user.click(screen.getByRole("button", { name: "Step forward" }));
     expect(session.steps).toBe(1);
@@ -120,9 +120,9 @@ describe("the first screen", () => {
     await screen.findByRole("region", { name: "Acknowledged and lost writes" });
     expect(screen.queryByRole("button", { name: /stale results$/ })).toBeNull();
     const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
-    await emit({ customers: { ...none, wrong: 1, outdated: 1, lastRightAt: undefined, stale: 1 } });
+    await emit({ searchQuality: { ...none, wrong: 1, outdated: 1, lastCorrectAt: undefined, stale: 1 } });
     expect(screen.getByRole("button", { name: "1 stale result" })).toBeVisible();
-    await emit({ customers: { ...none, lastRightAt: undefined, stale: 0 } });
+    await emit({ searchQuality: { ...none, lastCorrectAt: undefined, stale: 0 } });
     expect(screen.getByRole("button", { name: /stale results$/ })).toBeVisible();
   });
 

@@ -126,7 +126,7 @@ describe("the screen reader announcer", () => {
       outcome: "pending",
       redirects: 0,
       version: undefined,
-      copies: [],
+      storedOn: [],
       rolledBack: [],
       latency: undefined,
     };
@@ -141,7 +141,7 @@ describe("the screen reader announcer", () => {
       sentTo: [r1],
       coordinator: undefined,
       parts: [],
-      wanted: 1,
+      quorumSize: 1,
       waitedFor: undefined,
       answeredBy: undefined,
       appliedTo: undefined,

@@ -1,6 +1,6 @@
 // Checks that no text about a leaderless cluster uses leader-based terms.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { type Address, clientId, clientIds, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
@@ -63,7 +63,7 @@ function randomFaults(seed: number): readonly TimedCommand[] {
   ];
   return Array.from({ length: 30 }, (_, at) => ({
     at: millis(200 + at * 100),
-    command: present(kinds[nextBelow(rng, kinds.length)], "a command")(),
+    command: assertDefined(kinds[nextBelow(rng, kinds.length)], "a command")(),
   }));
 }
 
@@ -92,7 +92,7 @@ describe("a leaderless cluster", () => {
           explained.set(kind, times + 1);
           if (times >= 12) continue;
           const why = explain(chronicle, { kind: "fact", at: fact.at, sequence: fact.sequence });
-          told.add(formatExplanation(present(why, "something that happened").explanation, context));
+          told.add(formatExplanation(assertDefined(why, "something that happened").explanation, context));
         }
       }
       expect(explained.size).toBeGreaterThan(5);
@@ -113,7 +113,7 @@ describe("a leaderless cluster", () => {
     const presets = buildPartitionPresets({ replicas, clients: state.clients }).map(({ name }) => name);
     // The list of views keeps this entry, in order to say why it is disabled.
     const logs = actionById("view-logs");
-    expect(logs.whyUnavailable?.(state)).toBe("A leaderless cluster has no replicated log.");
+    expect(logs.unavailableReason?.(state)).toBe("A leaderless cluster has no replicated log.");
     const actions = ACTIONS.filter((action) => action !== logs).map((action) =>
       getActionName(action, { config: leaderlessTrouble.config }),
     );

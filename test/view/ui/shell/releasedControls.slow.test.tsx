@@ -80,7 +80,7 @@ it("keeps every shortcut's action", () => {
 });
 
 it("shows every control, initially or after one click", async () => {
-  const { user } = await renderApp({ frame: { ...healthyTrio, playing: false }, shows: "plain" });
+  const { user } = await renderApp({ frame: { ...healthyTrio, isPlaying: false }, shows: "plain" });
   for (const name of FIRST_CONTROLS) expect(screen.getAllByRole("button", { name })[0], String(name)).toBeVisible();
   for (const [opener, names] of REVEALED_CONTROLS) {
     await user.keyboard("{Escape}");

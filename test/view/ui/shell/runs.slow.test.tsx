@@ -10,7 +10,7 @@ import { renderApp } from "../../../support/renderApp.tsx";
 import { openSettings } from "../../../support/settings.ts";
 
 async function withSettings() {
-  const app = await renderApp({ frame: aFrame({ playing: true, playbackRate: 0.05, virtualNow: seconds(7) }) });
+  const app = await renderApp({ frame: aFrame({ isPlaying: true, playbackRate: 0.05, virtualNow: seconds(7) }) });
   await openSettings(app, "Run");
   await screen.findByRole("heading", { name: "Run" });
   return app;
@@ -30,7 +30,7 @@ describe("changing a run's basic settings", () => {
       inputs: { config: { cluster: { replicaCount: 5, writeQuorum: 3 } } },
     });
     expect(session.rates).toEqual([0.05]);
-    expect(session.frame.playing).toBe(true);
+    expect(session.frame.isPlaying).toBe(true);
   });
 
   it("offers a live membership change, and explains its effect", async () => {

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
-import { inEveryMode } from "../../../../src/model/protocol/comparison.ts";
+import { settingsForEveryMode } from "../../../../src/model/protocol/comparison.ts";
 import { setTextQuery } from "../../../../src/view/controllers/search/search.ts";
 import { toggleSharding } from "../../../../src/view/controllers/shards/shardSettings.ts";
 import { saveShownDrill } from "../../../../src/view/storage/shownDrill.ts";
@@ -85,7 +85,11 @@ it.each<Partial<ViewState>>([
   { view: "map", mapPair: [r2, r1] },
   {
     view: "compare",
-    compareChoices: { basis: "beginning", seconds: 10, columns: inEveryMode(healthyTrio.config.cluster).slice(1) },
+    compareChoices: {
+      basis: "beginning",
+      seconds: 10,
+      columns: settingsForEveryMode(healthyTrio.config.cluster).slice(1),
+    },
   },
 ])("keeps the selection of $view in a link", async (selected) => {
   const page = await openPage();
@@ -107,7 +111,7 @@ it("keeps the map's query and the open shard in a link", async () => {
 
 it("does not open a requested view that was closed while its run opened", async () => {
   const page = await openPage();
-  const saved = { ...(await captureOpenRun(page)), picture: "logs" };
+  const saved = { ...(await captureOpenRun(page)), view: "logs" };
   history.replaceState(null, "", "?view=logs");
   await openWithRequestedView(page, async () => {
     expect(countBackLayers(page.store)).toBe(1);

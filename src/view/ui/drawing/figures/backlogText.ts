@@ -23,7 +23,7 @@ export function arrangeBacklog(
 ): Pick<CardText, "title" | "backlog"> {
   const { isTerse, backlogLines, textSize } = space;
   if (lagText === "") return backlogLines > 0 ? { title, backlog: [queue] } : { title: [...title, queue] };
-  const lag: TextSpan = { text: `lag ${lagText}`, look: "stage-badge" };
+  const lag: TextSpan = { text: `lag ${lagText}`, className: "stage-badge" };
   if (hasQueueLine(space)) return { title, backlog: [queue, lag] };
   if (isTerse && backlogLines === 0) return { title: [lag, queue] };
   const hasQueue = queue.text !== "";

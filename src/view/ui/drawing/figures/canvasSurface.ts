@@ -11,11 +11,11 @@ interface Size {
 
 interface SurfaceOptions {
   /** Fallback size while the element has none, for example when hidden or in a test. Defaults to zero. */
-  readonly usual?: Size;
+  readonly fallbackSize?: Size;
   /** Caps the pixel ratio below {@link MAX_PIXEL_RATIO}, for a canvas that is expensive to paint. */
-  readonly mostResolution?: number;
+  readonly maxPixelRatio?: number;
   /** Further elements whose sizes matter for the picture. */
-  readonly around?: readonly Element[];
+  readonly otherObserved?: readonly Element[];
 }
 
 /** Limit of canvas pixels for each CSS pixel. A higher resolution takes time without a visible difference. */
@@ -43,7 +43,7 @@ export class CanvasSurface {
       repaint();
     };
     const sizes = new ResizeObserver(handleChange);
-    for (const target of [element, ...(options.around ?? [])]) sizes.observe(target);
+    for (const target of [element, ...(options.otherObserved ?? [])]) sizes.observe(target);
     const root = new MutationObserver(handleChange);
     root.observe(document.documentElement, { attributeFilter: ["data-theme", "data-presenter", "data-projector"] });
     this.#observers = [sizes, root];
@@ -68,8 +68,8 @@ export class CanvasSurface {
   }
 
   /** Whether the user prefers reduced motion. */
-  get isStill(): boolean {
-    return this.#conditions.isStill;
+  get reducesMotion(): boolean {
+    return this.#conditions.reducesMotion;
   }
 
   destroy(): void {
@@ -78,18 +78,18 @@ export class CanvasSurface {
   }
 
   #readConditions(): Conditions {
-    const { usual = { width: 0, height: 0 }, mostResolution = MAX_PIXEL_RATIO } = this.#options;
+    const { fallbackSize = { width: 0, height: 0 }, maxPixelRatio = MAX_PIXEL_RATIO } = this.#options;
     const { clientWidth, clientHeight } = this.#element;
     return {
-      size: { width: clientWidth || usual.width, height: clientHeight || usual.height },
-      resolution: Math.min(mostResolution, Math.max(1, devicePixelRatio)),
+      size: { width: clientWidth || fallbackSize.width, height: clientHeight || fallbackSize.height },
+      resolution: Math.min(maxPixelRatio, Math.max(1, devicePixelRatio)),
       palette: readPalette(this.#element),
-      isStill: matchMedia(REDUCED_MOTION_QUERY).matches,
+      reducesMotion: matchMedia(REDUCED_MOTION_QUERY).matches,
     };
   }
 }
 
-type Conditions = Pick<CanvasSurface, "size" | "resolution" | "palette" | "isStill">;
+type Conditions = Pick<CanvasSurface, "size" | "resolution" | "palette" | "reducesMotion">;
 
 /**
  * Calls `onChange` when the page is zoomed or its window moves to another screen. Browsers have no event for this, only a

@@ -32,22 +32,22 @@ const STATUS_ICONS = {
 } as const;
 
 interface Outcome {
-  readonly words: string;
+  readonly text: string;
   /** The words that matter even if the layout has reserved no space for a caption. */
-  readonly brief?: string;
-  readonly sign: keyof typeof STATUS_ICONS;
+  readonly briefText?: string;
+  readonly icon: keyof typeof STATUS_ICONS;
 }
 
 /** The text and the sign that the stage shows for a client. */
 export interface ClientSummary extends Outcome {
-  readonly what: string;
+  readonly operation: string;
 }
 
 /**
  * Picks the request to show: the pending write, unless another write finished after it began, or else the last request.
  */
 function mainRequest({ last, openWrite }: ClientFrame): OperationFrame | undefined {
-  const isWrite = last?.what === "put" || last?.what === "delete";
+  const isWrite = last?.operation === "put" || last?.operation === "delete";
   const isNewer = isWrite && openWrite !== undefined && (last.endedAt ?? 0) >= openWrite.askedAt;
   return isNewer ? last : (openWrite ?? last);
 }
@@ -63,18 +63,18 @@ export function summariseClient(
 ): ClientSummary {
   const missedWrite = describeMissedWrite(client);
   const last = missedWrite === undefined ? mainRequest(client) : client.last;
-  if (last === undefined) return { what: "", words: "", sign: "none" };
-  const operation = last.id === "" || last.what === "search" ? last.what : `${last.what} ${last.id}`;
+  if (last === undefined) return { operation: "", text: "", icon: "none" };
+  const operation = last.id === "" || last.operation === "search" ? last.operation : `${last.operation} ${last.id}`;
   const result = missedWrite ?? outcome(last, redirectedBy, clientTimeout);
-  return { what: operation, ...result };
+  return { operation, ...result };
 }
 
 /** Describes a response that does not reflect the client's own acknowledged write. */
-export function describeMissedWrite({ last, missed }: ClientFrame): Outcome | undefined {
+export function describeMissedWrite({ last, missedWrite }: ClientFrame): Outcome | undefined {
   const isAnswer = last?.outcome === "answered" || last?.outcome === "empty";
-  if (missed === undefined || !isAnswer) return undefined;
-  const missedText = missed.deleted ? "missed its delete" : "missed its write";
-  return { words: `${missedText} from ${formatDuration(missed.age)} ago`, brief: missedText, sign: "warning" };
+  if (missedWrite === undefined || !isAnswer) return undefined;
+  const missedText = missedWrite.deleted ? "missed its delete" : "missed its write";
+  return { text: `${missedText} from ${formatDuration(missedWrite.age)} ago`, briefText: missedText, icon: "warning" };
 }
 
 function outcome(
@@ -86,18 +86,18 @@ function outcome(
   const durationText = endedAt === undefined ? "" : ` in ${formatDuration(micros(Math.max(0, endedAt - askedAt)))}`;
   switch (kind) {
     case "open":
-      if (redirectedBy !== undefined) return { words: `redirected by ${redirectedBy}`, sign: "redirected" };
-      return { words: `waiting for ${targetName}`, sign: "open" };
+      if (redirectedBy !== undefined) return { text: `redirected by ${redirectedBy}`, icon: "redirected" };
+      return { text: `waiting for ${targetName}`, icon: "open" };
     case "acknowledged":
-      return { words: `acknowledged${durationText}`, sign: "good" };
+      return { text: `acknowledged${durationText}`, icon: "good" };
     case "answered":
-      return { words: `${targetName} answered${durationText}`, sign: "good" };
+      return { text: `${targetName} answered${durationText}`, icon: "good" };
     case "empty":
-      return { words: `${targetName} found nothing`, sign: "empty" };
+      return { text: `${targetName} found nothing`, icon: "empty" };
     case "unknown":
-      return { words: `no reply in ${formatDuration(timeout)}: unknown`, sign: "unknown" };
+      return { text: `no reply in ${formatDuration(timeout)}: unknown`, icon: "unknown" };
     case "failed":
-      return { words: "rejected, nothing written", sign: "failed" };
+      return { text: "rejected, nothing written", icon: "failed" };
   }
 }
 
@@ -107,7 +107,7 @@ interface ClientView {
   readonly isSelected: boolean;
   readonly isFocusStop: boolean;
   readonly realNow: number;
-  readonly isUnhurried: boolean;
+  readonly isSlowMotion: boolean;
 }
 
 /** The heights needed for two lines of text, a normal-size name and a small name. */
@@ -139,52 +139,52 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   let isBrief = false;
   let textUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  const applyLayout = ({ pill, label, align, touch }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
+  const applyLayout = ({ clientBox, label, align, touchMargin }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
     isPlaced = true;
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
-    writeStyle(element, "transform", `translate(${Math.round(pill.x)}px, ${Math.round(pill.y)}px)`);
-    writeStyle(element, "--touch", `${touch}px`);
-    writeBox(element, { width: pill.width, height: pill.height });
+    writeStyle(element, "transform", `translate(${Math.round(clientBox.x)}px, ${Math.round(clientBox.y)}px)`);
+    writeStyle(element, "--touch", `${touchMargin}px`);
+    writeBox(element, { width: clientBox.width, height: clientBox.height });
     isPlainDetail = sizes.detail === "plain";
-    const hasFullName = pill.width >= CLIENT_NAME_WIDTHS.small;
-    const isSmall = pill.height < MIN_HEIGHTS.name || (hasFullName && pill.width < CLIENT_NAME_WIDTHS.normal);
-    isBrief = label === undefined && sizes.copy === undefined;
+    const hasFullName = clientBox.width >= CLIENT_NAME_WIDTHS.small;
+    const isSmall = clientBox.height < MIN_HEIGHTS.name || (hasFullName && clientBox.width < CLIENT_NAME_WIDTHS.normal);
+    isBrief = label === undefined && sizes.copySpace === undefined;
     textUpdatedAt = Number.NEGATIVE_INFINITY;
     const box = label ?? spareLabels?.get(clientId);
     writeAttributes(element, {
-      "data-words": isBrief || box === undefined ? "asked" : sizes.copy ? "followed" : "always",
-      "data-above": box && box.y < pill.y ? "" : undefined,
+      "data-words": isBrief || box === undefined ? "asked" : sizes.copySpace ? "followed" : "always",
+      "data-above": box && box.y < clientBox.y ? "" : undefined,
       "data-align": align,
       "data-small": isSmall ? "" : undefined,
     });
-    writeBox(caption, box ? { ...box, x: box.x - pill.x, y: box.y - pill.y } : {});
+    writeBox(caption, box ? { ...box, x: box.x - clientBox.x, y: box.y - clientBox.y } : {});
     writeStyle(caption, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
-    setVisible(name, pill.height >= MIN_HEIGHTS.smallName);
-    setVisible(openRequests, !isPlainDetail && pill.height >= MIN_HEIGHTS.open);
+    setVisible(name, clientBox.height >= MIN_HEIGHTS.smallName);
+    setVisible(openRequests, !isPlainDetail && clientBox.height >= MIN_HEIGHTS.open);
     writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
   };
 
-  const draw = ({ client, story: summary, isSelected, isFocusStop, realNow, isUnhurried }: ClientView) => {
+  const draw = ({ client, story: summary, isSelected, isFocusStop, realNow, isSlowMotion }: ClientView) => {
     if (!isPlaced) return;
     writeAttribute(element, "data-selected", isSelected ? "" : undefined);
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
-    if (!isUnhurried && realNow - textUpdatedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= textUpdatedAt) return;
+    if (!isSlowMotion && realNow - textUpdatedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= textUpdatedAt) return;
     textUpdatedAt = realNow;
-    const count = `${client.open} active`;
-    const request = summary.what === "" ? [] : [[summary.what, summary.words].filter(Boolean).join(": ")];
+    const count = `${client.openRequestCount} active`;
+    const request = summary.operation === "" ? [] : [[summary.operation, summary.text].filter(Boolean).join(": ")];
     // The name begins with the visible text.
     const facts = openRequests.hidden ? [...request, count] : [count, ...request];
     writeText(openRequests, count);
     writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
-    writeText(prefix, isBrief ? "" : summary.what);
-    writeText(outcome, isBrief ? (summary.brief ?? "") : summary.words);
-    setVisible(caption, isBrief ? summary.brief !== undefined : summary.what !== "");
-    writeAttribute(element, "data-sign", summary.sign);
+    writeText(prefix, isBrief ? "" : summary.operation);
+    writeText(outcome, isBrief ? (summary.briefText ?? "") : summary.text);
+    setVisible(caption, isBrief ? summary.briefText !== undefined : summary.operation !== "");
+    writeAttribute(element, "data-sign", summary.icon);
     // A tick only means that a reply arrived, but beside stale results it would read as "correct".
-    setVisible(icon, summary.sign !== "none" && !(isPlainDetail && summary.sign === "good"));
-    writeAttribute(signPath, "d", STATUS_ICONS[summary.sign]);
+    setVisible(icon, summary.icon !== "none" && !(isPlainDetail && summary.icon === "good"));
+    writeAttribute(signPath, "d", STATUS_ICONS[summary.icon]);
   };
 
-  return { place: applyLayout, draw, remove: () => element.remove() };
+  return { applyLayout, draw, remove: () => element.remove() };
 }

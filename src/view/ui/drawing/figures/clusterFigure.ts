@@ -53,15 +53,15 @@ export interface StageUiState extends MessageUiState {
   readonly hovered: ReplicaId | undefined;
   readonly focusStops: TabStops;
   /** Keys of the links that the partition line being drawn would block. */
-  readonly threatened: ReadonlySet<string>;
+  readonly linksToSever: ReadonlySet<string>;
   readonly scope: StageScope;
   /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
   readonly trace?: StoryTrace | undefined;
-  readonly reserved?: ReservedPlaces | undefined;
+  readonly reservedPlaces?: ReservedPlaces | undefined;
   readonly controllerAlias?: ControllerAlias | undefined;
-  readonly pull?: ReplicaDrag | undefined;
+  readonly drag?: ReplicaDrag | undefined;
   /** What the index indicators must not reveal. */
   readonly withheld?: Withheld;
 }
@@ -78,7 +78,7 @@ interface StageView {
   readonly size: StageSize;
   readonly palette: Palette;
   readonly resolution: number;
-  readonly isStill: boolean;
+  readonly reducesMotion: boolean;
   readonly isTouch: boolean;
   readonly realNow: number;
 }
@@ -158,21 +158,21 @@ export class ClusterFigure {
   }
 
   /** True while links show numbers instead of single messages. */
-  get tooQuick(): boolean {
-    return this.#last !== undefined && this.#traffic.tooQuick;
+  get isTooFast(): boolean {
+    return this.#last !== undefined && this.#traffic.isTooFast;
   }
 
   /** The message nearest to `point`, within `radius` CSS pixels. Undefined while links show numbers instead of messages. */
-  flightAt(frame: Frame, point: Point, radius: number): MessageFrame | undefined {
-    return frame.playing && this.#traffic.tooQuick ? undefined : this.#messages.findAt(frame, point, radius);
+  findMessageAt(frame: Frame, point: Point, radius: number): MessageFrame | undefined {
+    return frame.isPlaying && this.#traffic.isTooFast ? undefined : this.#messages.findMessageAt(frame, point, radius);
   }
 
   draw(fullFrame: Frame, view: StageView, uiState: StageUiState): void {
     const frame = withCurrentMembers(fullFrame);
     const layout = this.#layoutFor(frame, view, uiState);
     const inFlight = this.#observe(frame, view.realNow);
-    const isSlowMotion = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
-    const isTooFast = frame.playing && this.#traffic.tooQuick;
+    const isSlowMotion = !frame.isPlaying || frame.playbackRate <= MAX_SLOW_RATE;
+    const isTooFast = frame.isPlaying && this.#traffic.isTooFast;
     this.#controller?.draw(frame, layout, uiState.selection?.kind === "controller", uiState.controllerAlias);
     this.#wait?.draw(layout, frame);
     this.#drawLinks(frame, inFlight, layout, uiState, isTooFast);
@@ -181,7 +181,7 @@ export class ClusterFigure {
     this.#followingLayer?.drawCopies(frame);
     this.#movement?.start();
     this.#messages.prepare(frame, layout, uiState);
-    this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick: isTooFast });
+    this.#messages.draw(frame, this.#linkLabels, { ...view, isTooFast });
   }
 
   /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
@@ -190,7 +190,7 @@ export class ClusterFigure {
     const frame = withCurrentMembers(fullFrame);
     // Key frames alone would miss most short messages, and make the links' rates noisy.
     this.#observe(frame, view.realNow);
-    this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick: frame.playing && this.#traffic.tooQuick });
+    this.#messages.draw(frame, this.#linkLabels, { ...view, isTooFast: frame.isPlaying && this.#traffic.isTooFast });
   }
 
   /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */
@@ -198,13 +198,13 @@ export class ClusterFigure {
     const lazy = this.#lazyFeatures;
     if (uiState.scope !== "presented" || lazy === undefined) return pageGrowth;
     // The units must not change under the pointer.
-    if (uiState.pull !== undefined && this.#projector !== undefined) return this.#projector.growth;
+    if (uiState.drag !== undefined && this.#projector !== undefined) return this.#projector.growth;
     const frame = withCurrentMembers(fullFrame);
-    const key = `${pageGrowth} ${uiState.reserved?.total} ${membersKey(pixels, this.#buildInput(frame, pixels, uiState))}`;
+    const key = `${pageGrowth} ${uiState.reservedPlaces?.total} ${membersKey(pixels, this.#buildInput(frame, pixels, uiState))}`;
     if (this.#projector?.key !== key) {
       const computeLayout = (growth: number): StageLayout => {
         const size = convertToStageUnits(pixels, growth);
-        return lazy.wholeLayout(size, this.#buildInput(frame, size, uiState));
+        return lazy.computeFullLayout(size, this.#buildInput(frame, size, uiState));
       };
       this.#projector = { key, growth: lazy.findProjectorGrowth(pageGrowth, computeLayout) };
     }
@@ -214,21 +214,27 @@ export class ClusterFigure {
   #buildInput(
     frame: Frame,
     size: StageSize,
-    { scope, trace, readsLogs, pull, reserved, following }: StageUiState,
+    { scope, trace, readsLogs, drag, reservedPlaces, following }: StageUiState,
   ): StageInput {
-    const faulty = frame.replicas.flatMap((replica) =>
+    const faultyIds = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
-    const storyInput = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
+    const storyInput = {
+      healedGroups: trace?.healedGroups,
+      lossReplicaId: trace?.lostWrites?.from,
+      showsLogTerms: readsLogs,
+      faultyIds,
+      reservedPlaces,
+    };
     const baseInput = buildStageInput(frame, scope);
-    const members = this.#lazyFeatures?.withDistances(baseInput, frame, pull) ?? baseInput;
-    const controller = this.#controller?.buildInput(frame, size, reserved?.total ?? members.ring.length);
+    const members = this.#lazyFeatures?.withDistances(baseInput, frame, drag) ?? baseInput;
+    const controller = this.#controller?.buildInput(frame, size, reservedPlaces?.total ?? members.ring.length);
     return {
       ...members,
       ...controller,
       ...storyInput,
-      forms: following?.listVariants(scope, frame.written === undefined),
-      feeder: members.outside?.length ? findLiveLeader(frame) : undefined,
+      variants: following?.listVariants(scope, frame.recentWrites === undefined),
+      catchUpSource: members.nonVoters?.length ? findLiveLeader(frame) : undefined,
     };
   }
 
@@ -236,23 +242,23 @@ export class ClusterFigure {
     const input = this.#buildInput(frame, view.size, uiState);
     const key = `${layoutKey(view.size, input)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
-    const layout = (this.#lazyFeatures?.wholeLayout ?? computeStageLayout)(view.size, input);
+    const layout = (this.#lazyFeatures?.computeFullLayout ?? computeStageLayout)(view.size, input);
     const isSameRun = this.#last?.runId === frame.runId;
-    this.#movement?.prepare(input, isSameRun && !view.isStill);
+    this.#movement?.prepare(input, isSameRun && !view.reducesMotion);
     this.#layoutKey = key;
     this.#layout = layout;
     this.#labelledLinks.clear();
     this.#linkLabels = [];
     writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
-    writeAttribute(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
+    writeAttribute(this.#surface, "data-crowd", layout.hasClientColumns ? "" : undefined);
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
-    this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
-    this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout));
+    this.#links.placeAll(layout.links, (figure, link) => figure.applyLayout(link, view.isTouch));
+    this.#clients.placeAll(layout.clients, (figure, client) => figure.applyLayout(client, layout));
     this.#followingLayer?.remove();
     this.#followingLayer = uiState.following?.createLayer(this.#nodes, layout);
     this.#regions?.draw(layout.regions);
-    this.#partitionFigure?.draw(layout.wall);
-    this.#healedFigure?.draw(layout.healed);
+    this.#partitionFigure?.draw(layout.partitionBoundary);
+    this.#healedFigure?.draw(layout.healedBoundary);
     return layout;
   }
 
@@ -260,9 +266,9 @@ export class ClusterFigure {
   #observe(frame: Frame, realNow: number): readonly MessageFrame[] {
     const inFlight = frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
     const last = this.#last;
-    if (last === undefined || last.runId !== frame.runId || frame.virtualNow < last.virtualNow) this.#traffic.forget();
+    if (last === undefined || last.runId !== frame.runId || frame.virtualNow < last.virtualNow) this.#traffic.reset();
     const elapsed = last === undefined ? 0 : (realNow - last.realNow) / 1000;
-    this.#traffic.observe(inFlight, elapsed, frame.playbackRate, frame.playing);
+    this.#traffic.observe(inFlight, elapsed, frame.playbackRate, frame.isPlaying);
     this.#last = { runId: frame.runId, virtualNow: frame.virtualNow, realNow };
     return inFlight;
   }
@@ -271,18 +277,18 @@ export class ClusterFigure {
     frame: Frame,
     inFlight: readonly MessageFrame[],
     layout: StageLayout,
-    { selection, focusStops, threatened }: StageUiState,
+    { selection, focusStops, linksToSever }: StageUiState,
     isTooFast: boolean,
   ): void {
     const busyLinks = new Set(inFlight.map(({ from, to }) => undirectedLinkKey(from, to)));
-    const blockedKeys = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
+    const blockedKeys = new Set(frame.disconnectedLinks.map(({ from, to }) => `${from}-${to}`));
     const isBlocked = (from: Address, to: Address) => blockedKeys.has(`${from}-${to}`);
     const selected = selection?.kind === "link" ? undirectedLinkKey(selection.from, selection.to) : "";
     const links = layout.links.map((link) => {
-      const { from, to, gap, extra } = link;
+      const { from, to, regionRoundTrip, extraLatency } = link;
       const key = undirectedLinkKey(from, to);
       const perSecond = isTooFast ? this.#traffic.rateOf(key) : 0;
-      return { ...link, key, perSecond, state: linkState(frame, isBlocked, from, to, gap, extra) };
+      return { ...link, key, perSecond, state: linkState(frame, isBlocked, from, to, regionRoundTrip, extraLatency) };
     });
     const readable = isTooFast ? linksShowingRate(links, findLiveLeader(frame)) : undefined;
     const isSolid = createSolidLinkTest(links);
@@ -294,20 +300,20 @@ export class ClusterFigure {
       const showsRate = readable?.has(link) === true;
       if (!this.#labelledLinks.has(key) && (showsRate || linkLabel(state) !== "")) {
         this.#labelledLinks.add(key);
-        this.#linkLabels = [...this.#linkLabels, labelBox(link.labelAt)];
+        this.#linkLabels = [...this.#linkLabels, labelBox(link.labelCentre)];
       }
-      this.#links.of(key)?.draw({
+      this.#links.get(key)?.draw({
         state,
-        isWhole: isSolid(link),
-        isOfLeader: isLeaderByAddress.get(from)
+        isSolid: isSolid(link),
+        isLeaderLink: isLeaderByAddress.get(from)
           ? isLeaderByAddress.has(to)
           : isLeaderByAddress.has(from) && isLeaderByAddress.get(to) === true,
-        carries: isTooFast ? perSecond > 0 : busyLinks.has(key),
+        hasTraffic: isTooFast ? perSecond > 0 : busyLinks.has(key),
         perSecond,
-        tellsRate: showsRate,
+        showsRate,
         isSelected: key === selected,
         isFocusStop: key === focusStops.link,
-        isThreatened: threatened.has(key),
+        isThreatened: linksToSever.has(key),
       });
     }
   }
@@ -321,7 +327,7 @@ export class ClusterFigure {
     const selected = selection?.kind === "client" ? selection.clientId : 0;
     for (const client of frame.clients) {
       const { clientId } = client;
-      this.#clients.of(clientId)?.draw({
+      this.#clients.get(clientId)?.draw({
         client,
         story:
           following?.summariseClient(frame, client) ??
@@ -329,7 +335,7 @@ export class ClusterFigure {
         isSelected: clientId === selected,
         isFocusStop: clientId === focusStops.client,
         realNow,
-        isUnhurried: isSlowMotion,
+        isSlowMotion,
       });
     }
   }
@@ -338,7 +344,7 @@ export class ClusterFigure {
     frame: Frame,
     layout: StageLayout,
     { selection, hovered, focusStops, trace, withheld, following }: StageUiState,
-    { isStill, realNow }: StageView,
+    { reducesMotion, realNow }: StageView,
     isSlowMotion: boolean,
   ): void {
     const selected = selection?.kind === "replica" ? selection.replicaId : 0;
@@ -346,12 +352,12 @@ export class ClusterFigure {
       isSelected: replicaId === selected,
       isOpen: replicaId === selected || hovered === replicaId,
       isFocusStop: replicaId === focusStops.replica,
-      gone: trace?.gone?.from === replicaId ? trace.gone.count : 0,
+      lostCount: trace?.lostWrites?.from === replicaId ? trace.lostWrites.count : 0,
       copyText: following?.describeReplica(frame, replicaId),
-      glides: isSlowMotion && !isStill,
+      isAnimated: isSlowMotion && !reducesMotion,
       realNow,
-      isUnhurried: isSlowMotion,
-      isStill: !frame.playing,
+      isSlowMotion,
+      isPaused: !frame.isPlaying,
     });
     this.#replicas.draw(frame, layout, uiStateOf, withheld);
   }
@@ -366,7 +372,8 @@ interface DrawnLink extends LinkLayout {
 /** Selects the links whose rate label fits, the leader's first. Fault and distance labels take priority. */
 function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undefined): ReadonlySet<DrawnLink> {
   const isLeaderLink = ({ from, to }: DrawnLink) => !isClient(from) && (from === leader || to === leader);
-  const hasLabel = ({ state, tellsGap }: DrawnLink) => tellsGap === true || linkLabel(state) !== "";
+  const hasLabel = ({ state, showsRegionRoundTrip }: DrawnLink) =>
+    showsRegionRoundTrip === true || linkLabel(state) !== "";
   // Pings can be seconds apart, which is too rare to estimate a rate.
   const busyLinks = links.filter((link) => link.perSecond > 0 && link.to !== CONTROLLER && !hasLabel(link));
   const byPriority = [...busyLinks.filter(isLeaderLink), ...busyLinks.filter((link) => !isLeaderLink(link))];

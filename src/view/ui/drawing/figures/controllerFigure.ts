@@ -86,14 +86,14 @@ export function createControllerFigure(drawing: Element, labels: Element, nodes:
       placedLayout = layout;
       inSync.draw(layout.inSync);
       boxes.placeAll(box ? [box] : [], ({ element }, position) => writeBox(element, position));
-      bars.placeAll(countdowns, (bar, position) => bar.place(position));
+      bars.placeAll(countdowns, (bar, position) => bar.applyLayout(position));
     }
     drawBadges(frame, layout, box);
     const { controller, virtualNow } = frame;
     if (controller === undefined || box === undefined) return;
-    boxes.of(BOX_KEY)?.draw(box, frame, controller, alias, isSelected);
+    boxes.get(BOX_KEY)?.draw(box, frame, controller, alias, isSelected);
     for (const position of countdowns)
-      bars.of(countdownKey(position))?.draw(position, controller.countdowns, virtualNow);
+      bars.get(countdownKey(position))?.draw(position, controller.countdowns, virtualNow);
   };
 
   return { buildInput, draw };

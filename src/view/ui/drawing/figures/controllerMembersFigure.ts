@@ -48,7 +48,7 @@ export function createMemberRow(parent: Element) {
     const hasCaption = isColocated({ group }) && members.length * NAMED_MEMBER_WIDTH + CAPTION_WIDTH < width;
     writeAttribute(parent, "data-caption", hasCaption ? "runs on" : undefined);
     for (const member of members) {
-      const entry = entries.of(member.address);
+      const entry = entries.get(member.address);
       if (entry === undefined || group === undefined) continue;
       entry.drawMark(roleOfMember(group, member));
       writeText(entry.name, members.length * NAMED_MEMBER_WIDTH < width ? labelMember(member.address, isSharded) : "");
@@ -71,11 +71,11 @@ export function createMemberBadges(parent: Element) {
   return (frame: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
     const targetLayout = (frame.metadata ?? (frame.controller?.group && box)) && layout;
     if (targetLayout !== placedLayout)
-      badges.placeAll(targetLayout?.replicas ?? [], ({ element }, { x, y, own }) => {
-        const { disc, reach } = own ?? layout.sizes;
+      badges.placeAll(targetLayout?.replicas ?? [], ({ element }, { x, y, ownSizes }) => {
+        const { discRadius, outerRadius } = ownSizes ?? layout.sizes;
         const target = box === undefined ? { x: x + 1, y: y - 1 } : centreOf(box);
-        const size = Math.round(Math.max(16, 0.55 * disc));
-        const fraction = (reach + size / 4) / Math.hypot(target.x - x, target.y - y);
+        const size = Math.round(Math.max(16, 0.55 * discRadius));
+        const fraction = (outerRadius + size / 4) / Math.hypot(target.x - x, target.y - y);
         writeBox(element, {
           x: x + fraction * (target.x - x) - size / 2,
           y: y + fraction * (target.y - y) - size / 2,
@@ -85,7 +85,7 @@ export function createMemberBadges(parent: Element) {
       });
     placedLayout = targetLayout;
     for (const { replicaId } of targetLayout?.replicas ?? []) {
-      const [badge, role] = [badges.of(replicaId), findMemberRoleBeside(frame, replicaId)];
+      const [badge, role] = [badges.get(replicaId), findMemberRoleBeside(frame, replicaId)];
       if (badge === undefined) continue;
       setVisible(badge.element, role !== undefined);
       if (role === undefined) continue;

@@ -97,7 +97,7 @@ interface CountdownText {
   /** Such as "12 of 33 s". */
   readonly time: string;
   /** How much of the bar is filled, from 0 to 1. A silence or lag grows, and a leader's remaining time shrinks. */
-  readonly share: number;
+  readonly fraction: number;
 }
 
 /** `otherCount` counts the later timeouts of the same kind that share this countdown's bar. */
@@ -115,8 +115,8 @@ export function describeCountdown(
   const format = (steps: number) => ((steps * stepMs) / unitMs).toFixed(stepMs === unitMs ? 0 : 1);
   const fraction = totalMs > 0 ? elapsedMs / totalMs : 1;
   const subject = otherCount === 0 ? shownName(replicaId) : `${shownName(replicaId)} +${otherCount}`;
-  const progress = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, share: fraction };
-  const remaining = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, share: 1 - fraction };
+  const progress = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, fraction };
+  const remaining = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, fraction: 1 - fraction };
   switch (kind) {
     case "silence":
       return { subject: `${subject} silent for`, ...progress };

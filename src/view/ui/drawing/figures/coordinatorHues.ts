@@ -9,7 +9,7 @@ import type { DisplayedClusterConfig } from "../../../store/membership/membershi
 import { defaultTermHue, HUE_COUNT, nextFreeHue, type TermHues } from "./termHues.ts";
 
 /** The first hue, from the replica's default on, that was free when it joined. It therefore never changes. */
-function ownHue(writer: ReplicaId, elders: DisplayedClusterConfig["elders"] = []): number {
+function ownHue(writer: ReplicaId, elders: DisplayedClusterConfig["existingAtJoin"] = []): number {
   const hues: number[] = [];
   for (const elderIds of elders.slice(0, writer)) {
     const takenHues = elderIds.map((id) => hues[slotOf(id)] ?? 0);
@@ -20,8 +20,11 @@ function ownHue(writer: ReplicaId, elders: DisplayedClusterConfig["elders"] = []
 }
 
 /** Returns the hue, from 1 to 6, of writes coordinated by `writer`. */
-export function coordinatorHue(writer: ReplicaId, { replicaCount, regions, elders }: DisplayedClusterConfig): number {
-  if (replicaCount <= HUE_COUNT) return writer <= HUE_COUNT ? writer : ownHue(writer, elders);
+export function coordinatorHue(
+  writer: ReplicaId,
+  { replicaCount, regions, existingAtJoin }: DisplayedClusterConfig,
+): number {
+  if (replicaCount <= HUE_COUNT) return writer <= HUE_COUNT ? writer : ownHue(writer, existingAtJoin);
   const region = regions.findIndex(({ replicas }) => replicas.includes(writer));
   return ((region < 0 ? regions.length : region) % HUE_COUNT) + 1;
 }

@@ -24,8 +24,8 @@ export function createCountdownFigure(parent: Element) {
     const text = describeCountdown(nextCountdown, now, replicas.length - 1);
     writeText(subject, `${text.subject} `);
     writeText(time, text.time);
-    writeStyle(bar, "width", `${Math.round(200 * text.share) / 2}%`);
+    writeStyle(bar, "width", `${Math.round(200 * text.fraction) / 2}%`);
   };
 
-  return { place: applyLayout, draw, remove: () => element.remove() };
+  return { applyLayout, draw, remove: () => element.remove() };
 }

@@ -7,7 +7,7 @@ import { appendHtml, appendSvg, setVisible, writeAttribute, writeBox, writeStyle
 import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";
 
 interface FaultBadge {
-  readonly place: (replica: ReplicaLayout) => void;
+  readonly applyLayout: (replica: ReplicaLayout) => void;
   /** With `isOpen`, shows the shortest wording even if only the icon fits. */
   readonly draw: (faults: readonly MachineFault[], isOpen: boolean) => void;
 }
@@ -16,7 +16,7 @@ const EDGE_MARGIN = 2;
 
 /** The longest wording comes first. Faults that are not named are counted. */
 function listWordings(faults: readonly MachineFault[]): readonly string[] {
-  const labels = faults.map((fault) => fault.words);
+  const labels = faults.map((fault) => fault.label);
   if (labels.length < 2) return labels;
   const abbreviate = (count: number): string =>
     [...labels.slice(0, count), ...(labels.length > count ? [plural(labels.length - count, "more fault")] : [])].join(
@@ -33,12 +33,12 @@ export function createFaultBadge(parent: Element): FaultBadge {
   let box: AnchoredBox | undefined;
   let drawnKey = "";
 
-  const applyLayout = ({ x, y, plate }: ReplicaLayout): void => {
-    box = plate;
+  const applyLayout = ({ x, y, faultBadge }: ReplicaLayout): void => {
+    box = faultBadge;
     drawnKey = "";
-    if (plate === undefined) return;
-    writeBox(space, { ...plate, x: plate.x - x, y: plate.y - y });
-    writeAttribute(space, "data-align", plate.align);
+    if (faultBadge === undefined) return;
+    writeBox(space, { ...faultBadge, x: faultBadge.x - x, y: faultBadge.y - y });
+    writeAttribute(space, "data-align", faultBadge.align);
   };
 
   const keepOnStage = (left: number): void => {
@@ -76,5 +76,5 @@ export function createFaultBadge(parent: Element): FaultBadge {
     setExpanded(isOpen);
   };
 
-  return { place: applyLayout, draw };
+  return { applyLayout, draw };
 }

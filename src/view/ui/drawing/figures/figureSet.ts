@@ -13,7 +13,7 @@ export class FigureSet<Layout, Figure extends { readonly remove: () => void }> {
     this.#create = create;
   }
 
-  of(key: string | number): Figure | undefined {
+  get(key: string | number): Figure | undefined {
     return this.#figures.get(key);
   }
 

@@ -26,8 +26,8 @@ export function createHashRangeRing(parent: Element) {
     const key = ranges.join();
     if (sizes === undefined || key === drawnKey) return;
     drawnKey = key;
-    const { ring, ringWidth } = sizes;
-    const [inner, outer] = [ring - ringWidth / 2, ring + ringWidth / 2];
+    const { ringRadius, ringWidth } = sizes;
+    const [inner, outer] = [ringRadius - ringWidth / 2, ringRadius + ringWidth / 2];
     const pathOf = (isAgreeing: boolean, projection: number) =>
       ranges
         .map((rangeAgrees, index) =>

@@ -8,7 +8,7 @@ export type ItemCellState = "everywhere" | "taken" | "newest" | "conflict" | "ou
 
 /** The content of a cell. */
 export interface ItemCell {
-  readonly look: ItemCellState;
+  readonly state: ItemCellState;
   /** Hue of the replica that coordinated the newest version. */
   readonly hue: number;
   readonly isDeleted: boolean;
@@ -23,7 +23,7 @@ const SIGN_HEIGHT = 12;
  * The paths for the cell of an item, with a size in CSS pixels. `part` is filled when the rest of the cell is not, and
  * `rule` is the line below the cell. A path is empty if the cell does not have that part.
  */
-export function itemCellPaths({ look, isDeleted, isOverwritten }: ItemCell, width: number, height: number) {
+export function itemCellPaths({ state, isDeleted, isOverwritten }: ItemCell, width: number, height: number) {
   const [left, right, top, bottom] = [1, width - 1, 0.5, height - 0.5];
   const radius = (right - left) / 2;
   const sideTop = isDeleted ? top + radius : top;
@@ -34,7 +34,7 @@ export function itemCellPaths({ look, isDeleted, isOverwritten }: ItemCell, widt
   };
   return {
     body: `M${left} ${bottom}V${sideTop}${topEdge}V${bottom}Z`,
-    part: parts[look] ?? "",
+    part: parts[state] ?? "",
     sign: height < SIGN_HEIGHT ? "" : isOverwritten ? cross(width, height) : isDeleted ? dash(width, height) : "",
     rule: isOverwritten ? `M0 ${height + 2}H${width}` : "",
   };

@@ -8,21 +8,21 @@ import type { CardText } from "./replicaCard.ts";
 import { type InlineIcons, repeatPath, type TextSpan } from "./textLine.ts";
 
 function buildStaleSpan(stale: number): TextSpan {
-  return { text: stale === 0 ? "" : `${formatCount(stale)} stale`, look: "warning small" };
+  return { text: stale === 0 ? "" : `${formatCount(stale)} stale`, className: "warning small" };
 }
 
 /** The plain drawing shows only problems and stored hints. */
 export function simpleLeaderlessCardText(
-  { name, isDown, state, hints, late }: LeaderlessViewModel,
+  { name, isDown, state, hints, lagText }: LeaderlessViewModel,
   stale: number,
   space: CardSpace,
 ): CardText {
   const hintSpans =
-    hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.whose }];
+    hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.receivers }];
   return {
     ...arrangeBacklog(
       isDown ? [{ text: `${name} is down` }] : hintSpans,
-      isDown && space.backlogLines === 0 ? "" : late,
+      isDown && space.backlogLines === 0 ? "" : lagText,
       buildStaleSpan(stale),
       space,
     ),
@@ -33,10 +33,10 @@ export function simpleLeaderlessCardText(
 
 interface DetailedCardOptions {
   /** The text beside the name. */
-  readonly words: string;
+  readonly stateText: string;
   /** The number of stale items, or 0 if the glyph shows it. */
-  readonly stale: number;
-  readonly copies: ReplicationProgress | undefined;
+  readonly staleCount: number;
+  readonly replication: ReplicationProgress | undefined;
   /** True if the card fits only a name and one short word. */
   readonly isTerse: boolean;
   readonly isFull: boolean;
@@ -46,27 +46,27 @@ interface DetailedCardOptions {
 
 export function detailedLeaderlessCardText(
   model: LeaderlessViewModel,
-  { words, stale, copies, isTerse, isFull, hasNote }: DetailedCardOptions,
+  { stateText, staleCount, replication, isTerse, isFull, hasNote }: DetailedCardOptions,
 ): CardText {
-  const { name, isDown, hints, hue, note, late } = model;
-  const lag: TextSpan = { text: late === "" || isDown ? "" : `lag ${late}`, look: "stage-badge small" };
+  const { name, isDown, hints, hue, note, lagText } = model;
+  const lag: TextSpan = { text: lagText === "" || isDown ? "" : `lag ${lagText}`, className: "stage-badge small" };
   // If that line is not visible, show the hint count in the title.
   const showsHints = !(isFull && hasNote) && hints !== undefined;
   const hintSpans: readonly TextSpan[] =
     hints === undefined
       ? []
-      : [{ text: `${formatCount(hints.count)} ${hints.whose}`, look: "faint", signs: envelope(hue) }];
+      : [{ text: `${formatCount(hints.count)} ${hints.receivers}`, className: "faint", icons: envelope(hue) }];
   return {
     title: [
-      { text: isFull || isDown ? name : "", look: "stage-name" },
+      { text: isFull || isDown ? name : "", className: "stage-name" },
       ...(isFull ? [] : [lag]),
       showsHints
-        ? { text: formatCount(hints.count), look: "strong quiet small", signs: envelope(hue) }
-        : { text: isTerse && !isDown ? "" : stale > 0 ? model.state : words, look: "quiet small" },
-      buildStaleSpan(stale),
+        ? { text: formatCount(hints.count), className: "strong quiet small", icons: envelope(hue) }
+        : { text: isTerse && !isDown ? "" : staleCount > 0 ? model.state : stateText, className: "quiet small" },
+      buildStaleSpan(staleCount),
     ],
-    note: hasNote ? [...hintSpans, { text: note, look: "faint" }] : [],
-    row: [...(isFull ? [lag] : []), ...(copies === undefined ? [] : [replicationProgressSpan(copies, hue)])],
+    note: hasNote ? [...hintSpans, { text: note, className: "faint" }] : [],
+    row: [...(isFull ? [lag] : []), ...(replication === undefined ? [] : [replicationProgressSpan(replication, hue)])],
   };
 }
 
@@ -78,19 +78,19 @@ function envelope(hue: number): InlineIcons {
 }
 
 /** One square per replica, filled once the write is on its disk. A bar marks the write quorum. */
-function replicationProgressSpan({ held, all, needed }: ReplicationProgress, hue: number): TextSpan {
-  const xOf = (index: number) => 11 * index + (needed !== undefined && index >= needed ? 6 : 0);
+function replicationProgressSpan({ storedCount, total, writeQuorum }: ReplicationProgress, hue: number): TextSpan {
+  const xOf = (index: number) => 11 * index + (writeQuorum !== undefined && index >= writeQuorum ? 6 : 0);
   const square = (index: number) => `M${xOf(index) + 1} 4h8v8h-8z`;
-  const bar = needed === undefined ? "" : `M${11 * needed + 2.5} 0V16`;
-  const hollow = repeatPath(square, 1, held, all - held) + bar;
+  const bar = writeQuorum === undefined ? "" : `M${11 * writeQuorum + 2.5} 0V16`;
+  const hollow = repeatPath(square, 1, storedCount, total - storedCount) + bar;
   return {
-    text: `${held} of ${all} replicas`,
-    look: "strong small",
-    signs: {
+    text: `${storedCount} of ${total} replicas`,
+    className: "strong small",
+    icons: {
       kind: "replicas",
-      width: xOf(all - 1) + 11,
+      width: xOf(total - 1) + 11,
       height: 16,
-      filled: repeatPath(square, 1, 0, held),
+      filled: repeatPath(square, 1, 0, storedCount),
       hollow,
       hue,
     },

@@ -19,49 +19,52 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
 
   const applyLayout = (replica: ReplicaLayout, next: StageSizes) => {
     sizes = next;
-    body.place(replica, next);
-    card.place(replica.card, next);
+    body.applyLayout(replica, next);
+    card.applyLayout(replica.card, next);
   };
 
   /** Draws the replica. `markedId` is the id of the item that has a frame on every replica. */
   const draw = (model: LeaderlessViewModel, markedId: string | undefined, uiState: ReplicaUiState) => {
     if (sizes === undefined) return;
-    const role = model.isDown || model.apart ? undefined : model.metadataRole;
+    const role = model.isDown || model.nonVoter ? undefined : model.metadataRole;
     const displayModel = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
-    const { realNow, isUnhurried, glides, isOpen } = uiState;
+    const { realNow, isSlowMotion, isAnimated, isOpen } = uiState;
     // A count of all stale items would seem to contradict the followed item's label.
-    const isBehind = gapFilter.isSettled(displayModel.lacks > 0 && !sizes.hidesLog, realNow, isUnhurried);
+    const isBehind = gapFilter.isSettled(displayModel.missingCount > 0 && !sizes.hidesLog, realNow, isSlowMotion);
     const isUnsettled = writeFilter.isSettled(
-      displayModel.unsettledHue !== undefined || displayModel.copies !== undefined,
+      displayModel.unsettledHue !== undefined || displayModel.replication !== undefined,
       realNow,
-      isUnhurried,
+      isSlowMotion,
     );
-    const stateText = displayModel.state === "" && isUnhurried ? displayModel.lastTask : displayModel.state;
+    const stateText = displayModel.state === "" && isSlowMotion ? displayModel.lastTask : displayModel.state;
     body.glyph.draw({
       name: displayModel.name,
       isDown: displayModel.isDown,
-      lacks: isBehind ? displayModel.lacks : 0,
+      missingCount: isBehind ? displayModel.missingCount : 0,
       ranges: isBehind ? displayModel.ranges : displayModel.ranges.map(() => true),
       hue: isUnsettled ? displayModel.unsettledHue : undefined,
     });
-    card.cells.draw(displayModel.cells, markedId, glides);
-    const replication = isUnsettled ? displayModel.copies : undefined;
-    if (!body.wordsWait(`${stateText} ${replication?.held}`, uiState)) {
+    card.cells.draw(displayModel.cells, markedId, isAnimated);
+    const replication = isUnsettled ? displayModel.replication : undefined;
+    if (!body.isTextThrottled(`${stateText} ${replication?.storedCount}`, uiState)) {
       card.widen(displayModel.cells.length * sizes.cellWidth);
       const { detail, isTerse, hasNote } = sizes;
       const isFull = detail === "full";
       // A disc that is too small for the word leaves the count to the card.
-      const stale = isBehind && !displayModel.isDown && !glyphTextMetrics(sizes.disc).hasWord ? displayModel.lacks : 0;
+      const staleCount =
+        isBehind && !displayModel.isDown && !glyphTextMetrics(sizes.discRadius).showsTermWord
+          ? displayModel.missingCount
+          : 0;
       const showsLowerRow = isFull || (detail === "short" && isOpen);
       // The followed item's label counts its own hints, and a second count would seem to contradict it.
-      const shownModel = sizes.copy ? { ...displayModel, hints: undefined } : displayModel;
-      if (detail === "plain") card.say(simpleLeaderlessCardText(shownModel, stale, sizes), false);
+      const shownModel = sizes.copySpace ? { ...displayModel, hints: undefined } : displayModel;
+      if (detail === "plain") card.setText(simpleLeaderlessCardText(shownModel, staleCount, sizes), false);
       else
-        card.say(
+        card.setText(
           detailedLeaderlessCardText(displayModel, {
-            words: stateText,
-            stale,
-            copies: replication,
+            stateText,
+            staleCount,
+            replication,
             isTerse,
             isFull,
             hasNote,
@@ -72,5 +75,5 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
     body.draw(displayModel, uiState);
   };
 
-  return { place: applyLayout, draw, card: card.element, remove: body.remove };
+  return { applyLayout, draw, card: card.element, remove: body.remove };
 }

@@ -12,7 +12,7 @@ import { createGlyphBase, glyphTextMetrics } from "./replicaGlyph.ts";
 interface LeaderlessGlyphView {
   readonly name: string;
   readonly isDown: boolean;
-  readonly lacks: number;
+  readonly missingCount: number;
   readonly ranges: readonly boolean[];
   /** Undefined once all of the replica's writes are fully replicated. */
   readonly hue: number | undefined;
@@ -21,7 +21,7 @@ interface LeaderlessGlyphView {
 /** Appends the glyph, centred on the origin. */
 export function createLeaderlessGlyph(parent: Element) {
   const frame = createGlyphBase(parent, "circle", (group) => appendSvg(group, "g"));
-  const { element, behind: ringLayer, disc, name, word } = frame;
+  const { element, backLayer: ringLayer, disc, name, termLabel } = frame;
   const ring = createHashRangeRing(ringLayer);
   let sizes: StageSizes | undefined;
 
@@ -29,23 +29,23 @@ export function createLeaderlessGlyph(parent: Element) {
     sizes = next;
     frame.resize(next);
     ring.resize(next);
-    writeAttribute(disc, "r", next.disc);
+    writeAttribute(disc, "r", next.discRadius);
   };
 
-  const draw = ({ name: label, isDown, lacks, ranges, hue }: LeaderlessGlyphView) => {
+  const draw = ({ name: label, isDown, missingCount, ranges, hue }: LeaderlessGlyphView) => {
     if (sizes === undefined) return;
     writeAttribute(element, "data-shape", isDown ? "dead" : "peer");
     writeAttribute(element, "data-hue", hue ?? "settled");
-    const isMissingItems = lacks > 0;
+    const isMissingItems = missingCount > 0;
     // The plain picture shows the ring only when something is missing.
     setVisible(ringLayer, !isDown && (isMissingItems || sizes.detail !== "plain"));
     ring.draw(ranges);
     setVisible(name, !isDown);
     writeText(name, label);
-    const { hasWord, nameAt } = glyphTextMetrics(sizes.disc);
-    writeAttribute(name, "y", isMissingItems && hasWord ? nameAt : 0);
-    setVisible(word, !isDown && isMissingItems && hasWord);
-    writeText(word, `${formatCount(lacks)} stale`);
+    const { showsTermWord, nameY } = glyphTextMetrics(sizes.discRadius);
+    writeAttribute(name, "y", isMissingItems && showsTermWord ? nameY : 0);
+    setVisible(termLabel, !isDown && isMissingItems && showsTermWord);
+    writeText(termLabel, `${formatCount(missingCount)} stale`);
   };
 
   return { resize, draw };

@@ -22,10 +22,10 @@ import type { RecentItemCell } from "./recentItemsRow.ts";
 
 /** How many replicas have stored a write that is not yet fully replicated. */
 export interface ReplicationProgress {
-  readonly held: number;
-  readonly all: number;
+  readonly storedCount: number;
+  readonly total: number;
   /** The write quorum. Undefined if only replicas in one region count towards it. */
-  readonly needed: number | undefined;
+  readonly writeQuorum: number | undefined;
 }
 
 type MetadataRole = Readonly<Record<"words" | "terse" | "spoken", string>>;
@@ -34,9 +34,9 @@ export interface LeaderlessViewModel {
   readonly metadataRole?: MetadataRole | undefined;
   readonly name: string;
   readonly isDown: boolean;
-  readonly lacks: number;
+  readonly missingCount: number;
   /** The formatted lag if it is long. Otherwise empty. */
-  readonly late: string;
+  readonly lagText: string;
   /** For each hash range, whether this replica matches the merged data of all replicas. */
   readonly ranges: readonly boolean[];
   /** Colour number of the replica. */
@@ -47,14 +47,14 @@ export interface LeaderlessViewModel {
   readonly state: string;
   /** Describes the last write that the replica coordinated, or the client waiting for its response. */
   readonly lastTask: string;
-  readonly copies: ReplicationProgress | undefined;
+  readonly replication: ReplicationProgress | undefined;
   /** Hinted writes held for other replicas, if any. */
-  readonly hints: { readonly count: number; readonly whose: string } | undefined;
+  readonly hints: { readonly count: number; readonly receivers: string } | undefined;
   readonly note: string;
   readonly cells: readonly RecentItemCell[];
   readonly faults: readonly MachineFault[];
   /** Defined only for a replica that is joining or removed. */
-  readonly apart: NonVoterStatus | undefined;
+  readonly nonVoter: NonVoterStatus | undefined;
   readonly accessibleName: string;
 }
 
@@ -62,15 +62,15 @@ export interface LeaderlessViewModel {
 interface LeaderlessContext {
   readonly frame: Frame;
   readonly cluster: ClusterConfig;
-  readonly written: readonly WrittenItem[];
+  readonly writtenItems: readonly WrittenItem[];
   readonly replicaCount: number;
-  readonly needed: number | undefined;
+  readonly writeQuorum: number | undefined;
   /** The last write that some replica still lacks. Its item has a frame on every replica. */
   readonly newest: WrittenItem | undefined;
   /** Replicas that are isolated from all others. */
-  readonly cutOff: ReadonlySet<ReplicaId>;
+  readonly isolated: ReadonlySet<ReplicaId>;
   /** For each replica that was asked, the name of the client that waits for its answer. */
-  readonly asking: ReadonlyMap<ReplicaId, string>;
+  readonly waitingClients: ReadonlyMap<ReplicaId, string>;
 }
 
 /** Limit of characters for an id in a title. Longer ids are omitted. */
@@ -78,22 +78,22 @@ const MAX_ID_LENGTH = 10;
 
 export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
   const { cluster } = frame.config;
-  const { written = [] } = frame;
+  const { recentWrites: written = [] } = frame;
   const replicas = filterVoters(frame.replicas);
   const waitingClients = new Map<ReplicaId, string>();
   for (const { clientId, last } of frame.clients) {
-    if (last?.outcome === "open" && (last.what === "get" || last.what === "search"))
+    if (last?.outcome === "open" && (last.operation === "get" || last.operation === "search"))
       waitingClients.set(last.target, shownName(clientId));
   }
   return {
     frame,
     cluster,
-    written,
+    writtenItems: written,
     replicaCount: replicas.length,
-    needed: leaderlessConfigOf(cluster).quorumOf === "all" ? findWriteQuorum(frame) : undefined,
-    newest: newestOf(written.filter(({ copies }) => copies < replicas.length)),
-    cutOff: isolatedReplicas(frame),
-    asking: waitingClients,
+    writeQuorum: leaderlessConfigOf(cluster).quorumOf === "all" ? findWriteQuorum(frame) : undefined,
+    newest: newestOf(written.filter(({ replicaCount }) => replicaCount < replicas.length)),
+    isolated: isolatedReplicas(frame),
+    waitingClients,
   };
 }
 
@@ -147,17 +147,18 @@ function findFollowedHue({ copies }: FollowedItem, id: ReplicaId, cluster: Clust
 
 /** The colour of the newest write that a replica has and another lacks, so replicas with the same data look alike. */
 export function findUnsettledHue(
-  { standings }: LeaderlessFrame,
+  { itemStatuses }: LeaderlessFrame,
   writtenItems: readonly WrittenItem[],
   cluster: ClusterConfig,
 ): number | undefined {
-  const writer = newestOf(writtenItems.filter((_, index) => standings[index] === "newest"))?.version.stamp?.coordinator;
+  const writer = newestOf(writtenItems.filter((_, index) => itemStatuses[index] === "newest"))?.version.stamp
+    ?.coordinator;
   return writer === undefined ? undefined : coordinatorHue(writer, cluster);
 }
 
-function isolatedReplicas({ cuts, replicas }: Frame): ReadonlySet<ReplicaId> {
+function isolatedReplicas({ disconnectedLinks, replicas }: Frame): ReadonlySet<ReplicaId> {
   const blockedCounts = new Map<ReplicaId, number>();
-  for (const { from, to } of cuts) {
+  for (const { from, to } of disconnectedLinks) {
     if (!isReplica(from) || !isReplica(to)) continue;
     for (const end of [from, to]) blockedCounts.set(end, (blockedCounts.get(end) ?? 0) + 1);
   }
@@ -172,24 +173,26 @@ export function buildLeaderlessViewModel(
 ): LeaderlessViewModel {
   const { replicaId, alive } = replica;
   const name = shownName(replicaId);
-  const { written, replicaCount, cluster } = context;
+  const { writtenItems, replicaCount, cluster } = context;
   const ownWrite = newestOf(
-    written.filter(({ version, copies }) => version.stamp?.coordinator === replicaId && copies < replicaCount),
+    writtenItems.filter(
+      ({ version, replicaCount: copies }) => version.stamp?.coordinator === replicaId && copies < replicaCount,
+    ),
   );
   const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
-  const isIsolated = context.cutOff.has(replicaId);
+  const isIsolated = context.isolated.has(replicaId);
   const nonVoter = describeNonVoter(replica, []);
   const model = {
-    apart: nonVoter,
+    nonVoter,
     name,
     isDown: !alive,
-    lacks: peer.lacks,
-    late: nonVoter === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
+    missingCount: peer.staleItemCount,
+    lagText: nonVoter === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
-    unsettledHue: context.frame.followed
-      ? findFollowedHue(context.frame.followed, replicaId, cluster)
-      : findUnsettledHue(peer, written, cluster),
+    unsettledHue: context.frame.followedItem
+      ? findFollowedHue(context.frame.followedItem, replicaId, cluster)
+      : findUnsettledHue(peer, writtenItems, cluster),
     state: !alive
       ? "down"
       : isIsolated
@@ -201,10 +204,13 @@ export function buildLeaderlessViewModel(
             : "joining",
     metadataRole: describeMetadataRole(replica, context.frame),
     lastTask: lastTaskOf(replicaId, ownWrite, context),
-    copies: ownWrite === undefined ? undefined : { held: ownWrite.copies, all: replicaCount, needed: context.needed },
-    hints: hintCount === 0 ? undefined : { count: hintCount, whose: receiversOf(peer) },
-    note: alive ? plural(replica.status.vectorCount, "vector") : `${formatCount(peer.lacks)} missing on disk`,
-    cells: written.map((item, index) => cellOf(item, peer.standings[index] ?? "missing", name, context)),
+    replication:
+      ownWrite === undefined
+        ? undefined
+        : { storedCount: ownWrite.replicaCount, total: replicaCount, writeQuorum: context.writeQuorum },
+    hints: hintCount === 0 ? undefined : { count: hintCount, receivers: receiversOf(peer) },
+    note: alive ? plural(replica.status.vectorCount, "vector") : `${formatCount(peer.staleItemCount)} missing on disk`,
+    cells: writtenItems.map((item, index) => cellOf(item, peer.itemStatuses[index] ?? "missing", name, context)),
     faults: listMachineFaults(replica),
   };
   return { ...model, accessibleName: accessibleName(model, isIsolated, ownWrite, peer, context) };
@@ -212,7 +218,7 @@ export function buildLeaderlessViewModel(
 
 function lastTaskOf(replicaId: ReplicaId, ownWrite: WrittenItem | undefined, context: LeaderlessContext): string {
   if (ownWrite !== undefined) return ownWrite.id.length > MAX_ID_LENGTH ? "coordinator" : `wrote ${ownWrite.id}`;
-  const client = context.asking.get(replicaId);
+  const client = context.waitingClients.get(replicaId);
   return client === undefined ? "" : `serving ${client}`;
 }
 
@@ -231,15 +237,15 @@ const STATE_DESCRIPTIONS: Readonly<Record<ItemStatus, string>> = {
 };
 
 function cellOf(item: WrittenItem, status: ItemStatus, name: string, context: LeaderlessContext): RecentItemCell {
-  const { id, version, copies, isDeleted, isOverwritten } = item;
+  const { id, version, replicaCount, isDeleted, isOverwritten } = item;
   const writer = version.stamp?.coordinator;
-  const isBelowQuorum = status === "newest" && context.needed !== undefined && copies < context.needed;
+  const isBelowQuorum = status === "newest" && context.writeQuorum !== undefined && replicaCount < context.writeQuorum;
   const state: ItemCellState = isBelowQuorum ? "taken" : status;
   const statusText = status === "everywhere" ? STATE_DESCRIPTIONS.everywhere : `${name} ${STATE_DESCRIPTIONS[status]}`;
   const itemLabel = item.name === id ? id : `${item.name} (${id})`;
   return {
     id,
-    look: state,
+    state,
     hue: writer === undefined ? 0 : coordinatorHue(writer, context.cluster),
     isDeleted,
     isOverwritten,
@@ -251,27 +257,29 @@ function accessibleName(
   model: Omit<LeaderlessViewModel, "accessibleName">,
   isIsolated: boolean,
   ownWrite: WrittenItem | undefined,
-  { ranges, standings, hints }: LeaderlessFrame,
+  { ranges, itemStatuses, hints }: LeaderlessFrame,
   context: LeaderlessContext,
 ): string {
   const parts = [`replica ${model.name}`];
   if (model.isDown) parts.push("down");
   if (isIsolated) parts.push("isolated");
   if (model.metadataRole) parts.push(model.metadataRole.spoken);
-  parts.push(model.lacks === 0 ? "up to date" : `missing the newest version of ${plural(model.lacks, "item")}`);
+  parts.push(
+    model.missingCount === 0 ? "up to date" : `missing the newest version of ${plural(model.missingCount, "item")}`,
+  );
   const differingCount = ranges.filter((isEqual) => !isEqual).length;
   if (differingCount > 0) parts.push(`differs in ${differingCount} of ${ranges.length} hash ranges`);
   if (ownWrite !== undefined)
     parts.push(
-      `coordinated the write of ${ownWrite.id}, now on ${ownWrite.copies} of ${context.replicaCount} replicas`,
+      `coordinated the write of ${ownWrite.id}, now on ${ownWrite.replicaCount} of ${context.replicaCount} replicas`,
     );
-  const conflicts = standings.filter((status) => status === "conflict").length;
+  const conflicts = itemStatuses.filter((status) => status === "conflict").length;
   if (conflicts > 0) parts.push(`has conflicting versions of ${plural(conflicts, "item")}`);
   if (model.hints !== undefined) {
     const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => to);
     parts.push(`holds ${plural(model.hints.count, "hint")} for ${formatNames(receivers)}`);
   }
-  if (model.late !== "") parts.push(`lag ${model.late}`);
-  parts.push(...model.faults.map(({ spoken }) => spoken));
+  if (model.lagText !== "") parts.push(`lag ${model.lagText}`);
+  parts.push(...model.faults.map(({ spokenText }) => spokenText));
   return parts.join(", ");
 }

@@ -34,14 +34,14 @@ import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
 interface LinkView {
   readonly state: LinkState;
   /** Draws the link solid even if it is slow. */
-  readonly isWhole: boolean;
-  readonly carries: boolean;
+  readonly isSolid: boolean;
+  readonly hasTraffic: boolean;
   /** True between a leader and another running replica. */
-  readonly isOfLeader: boolean;
+  readonly isLeaderLink: boolean;
   /** Messages per virtual second; 0 when there are none, or while single messages are drawn. */
   readonly perSecond: number;
   /** Whether there is space to show the message rate. */
-  readonly tellsRate: boolean;
+  readonly showsRate: boolean;
   readonly isSelected: boolean;
   readonly isFocusStop: boolean;
   /** Whether the partition line being drawn would block this link. */
@@ -73,11 +73,11 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
 
   const applyLayout = (next: LinkLayout, isTouch: boolean) => {
     layout = next;
-    distance = next.gap === undefined ? "" : formatLatency(micros(next.gap / 2));
+    distance = next.regionRoundTrip === undefined ? "" : formatLatency(micros(next.regionRoundTrip / 2));
     drawnKey = "";
     writeAttributes(hit, { d: pathData(next.path), "stroke-width": isTouch ? 30 : 18 });
     writeAttribute(focus, "d", pathData(next.path));
-    writeBox(label, next.labelAt);
+    writeBox(label, next.labelCentre);
   };
 
   const draw = (view: LinkView) => {
@@ -90,20 +90,20 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     const latencyText = distance === "" ? "" : `${distance} one way, `;
     writeAttributes(element, {
       "data-style": style,
-      "data-carries": view.carries ? "" : undefined,
-      "data-of-leader": view.isOfLeader ? "" : undefined,
+      "data-carries": view.hasTraffic ? "" : undefined,
+      "data-of-leader": view.isLeaderLink ? "" : undefined,
       "data-selected": view.isSelected ? "" : undefined,
       "data-threatened": view.isThreatened ? "" : undefined,
       tabindex: view.isFocusStop ? 0 : -1,
       "aria-label": `link ${fromName} to ${toName}, ${latencyText}${describeLinkState(state, fromName, toName)}`,
     });
     drawLines(layout, style, view, parts);
-    const faultText = layout.tellsFar === false && style !== "lossy" ? "" : linkLabel(state);
+    const faultText = layout.showsLatency === false && style !== "lossy" ? "" : linkLabel(state);
     // On a blocked link, a rate would suggest that messages are getting through.
     const isClosed = style === "walled" || style === "cutBoth";
-    const rate = view.tellsRate && !isClosed ? `${Math.round(perSecond)}/s` : "";
+    const rate = view.showsRate && !isClosed ? `${Math.round(perSecond)}/s` : "";
     // Only one label fits. Prefer the fault, then the distance, then the rate.
-    const text = faultText || (layout.tellsGap === true ? distance : "") || rate;
+    const text = faultText || (layout.showsRegionRoundTrip === true ? distance : "") || rate;
     setVisible(label, text !== "");
     writeAttribute(label, "data-kind", faultText === "" ? "count" : "state");
     writeText(label, text);
@@ -114,18 +114,28 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     label.remove();
   };
 
-  return { place: applyLayout, draw, remove };
+  return { applyLayout, draw, remove };
 }
 
 /** A key that changes whenever the link must be redrawn. */
 function keyOf(view: LinkView): string {
-  const { state, isWhole, carries, perSecond, tellsRate, isSelected, isFocusStop, isThreatened } = view;
-  const { forth, back, walled } = state;
+  const { state, isSolid, hasTraffic, perSecond, showsRate, isSelected, isFocusStop, isThreatened } = view;
+  const { forward, backward, isPartitioned } = state;
   const rate = perSecond > 0 ? `${Math.round(perSecond)} ${trafficWidth(perSecond).toFixed(1)}` : "";
-  const flags = [walled, isWhole, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
+  const flags = [
+    isPartitioned,
+    isSolid,
+    hasTraffic,
+    showsRate,
+    isSelected,
+    isFocusStop,
+    isThreatened,
+    forward.isDisconnected,
+    backward.isDisconnected,
+  ]
     .map(Number)
     .join("");
-  return `${flags} ${view.isOfLeader} ${rate} ${forth.slowness} ${forth.loss} ${back.slowness} ${back.loss}`;
+  return `${flags} ${view.isLeaderLink} ${rate} ${forward.slowness} ${forward.lossRate} ${backward.slowness} ${backward.lossRate}`;
 }
 
 type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;
@@ -137,7 +147,7 @@ function drawLines({ path }: LinkLayout, style: ReturnType<typeof linkStyle>, vi
   // The direction that still works is on its own side of the link, like the messages.
   const openPath = offsetPath(style === "cutForth" ? reversePath(path) : path, isOneWay ? LANE_OFFSET_PX : 0);
   writeAttribute(line, "d", pathData(openPath));
-  const dashes = style === "slow" && view.isWhole ? "" : linkDashes(view.state);
+  const dashes = style === "slow" && view.isSolid ? "" : linkDashes(view.state);
   writeAttribute(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
   writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
   setVisible(cutLine, isOneWay);
@@ -178,18 +188,18 @@ function arrowAt(tip: Point, heading: Point): string {
 
 function offsetPath(path: LinkPath, offset: number): LinkPath {
   const normal = perpendicular(direction(path.a, path.b));
-  const { a, b, control } = path;
+  const { a, b, controlPoint } = path;
   return {
     ...path,
     a: movePoint(a, normal, offset),
     b: movePoint(b, normal, offset),
-    control: control === undefined ? undefined : movePoint(control, normal, offset),
+    controlPoint: controlPoint === undefined ? undefined : movePoint(controlPoint, normal, offset),
   };
 }
 
 /** A path as SVG path data. */
-function pathData({ a, b, control }: LinkPath): string {
-  const middle = control === undefined ? "L" : `Q${round1(control.x)} ${round1(control.y)} `;
+function pathData({ a, b, controlPoint }: LinkPath): string {
+  const middle = controlPoint === undefined ? "L" : `Q${round1(controlPoint.x)} ${round1(controlPoint.y)} `;
   return `M${round1(a.x)} ${round1(a.y)}${middle}${round1(b.x)} ${round1(b.y)}`;
 }
 

@@ -71,18 +71,18 @@ export function createLogFigure(parent: Element) {
     const view = isPlainDetail ? withSkippedLosses(log) : log;
     while (cells.length < view.cells.length) cells.push(createCell(row));
     const cellLayout = layoutLogCells(isPlainDetail ? [...view.indices.keys()] : view.indices, sizes.cellWidth);
-    if (placedLayout?.folded.join() !== cellLayout.folded.join()) {
+    if (placedLayout?.cellsAfterFold.join() !== cellLayout.cellsAfterFold.join()) {
       for (const [index, cell] of cells.entries())
         placeCell(cell, cellLayout.lefts[index] ?? 0, cellLayout.cellWidth, sizes);
       placedLayout = cellLayout;
     }
     let openedCount = 0;
     for (const [index, cell] of cells.entries()) {
-      const { term = 0, doomed = false, voters } = view.cells[index] ?? {};
+      const { term = 0, isDoomed = false, voters } = view.cells[index] ?? {};
       drawCell(cell, view, index, cellLayout.cellWidth, sizes);
       const hasDigit =
-        voters === undefined ? term !== openedCount && sizes.cellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
-      setVisible(cell.digit, term > 0 && hasDigit && !doomed);
+        voters === undefined ? term !== openedCount && sizes.showsCellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
+      setVisible(cell.digit, term > 0 && hasDigit && !isDoomed);
       writeText(cell.digit, String(voters ?? term));
       if (term > 0 && voters === undefined) openedCount = term;
     }
@@ -104,10 +104,10 @@ function isContiguous({ indices }: LogFigureView): boolean {
 /** Without a zigzag, users count the crosses. Skipped losses therefore take the cells after the end of the log. */
 function withSkippedLosses(view: LogFigureView): LogFigureView {
   const { cells, indices, terms, doomedCount, lastLogIndex } = view;
-  const last = cells.findLastIndex(({ doomed }) => doomed);
+  const last = cells.findLastIndex(({ isDoomed }) => isDoomed);
   if (last < 0) return view;
   const extraCells = indices.filter((index, position) => index > lastLogIndex && terms[position]).length;
-  const added = clampBetween(0, doomedCount - cells.filter(({ doomed }) => doomed).length, extraCells);
+  const added = clampBetween(0, doomedCount - cells.filter(({ isDoomed }) => isDoomed).length, extraCells);
   const stretch = <Item>(items: readonly Item[]): readonly Item[] =>
     items.map((item, index) => items[clampBetween(index - added, last, index)] ?? item);
   return { ...view, cells: stretch(cells), indices: stretch(indices) };
@@ -119,9 +119,9 @@ function isSameList(a: readonly number[], b: readonly number[]): boolean {
 
 /** True if the logs have the same entries and positions. Their colours are not compared. */
 function isSameLog(a: LogFigureView, b: LogFigureView): boolean {
-  const isSameCell = ({ term, doomed, voters }: LogCell, position: number) => {
+  const isSameCell = ({ term, isDoomed, voters }: LogCell, position: number) => {
     const cell = b.cells[position];
-    return cell?.term === term && cell.doomed === doomed && cell.voters === voters;
+    return cell?.term === term && cell.isDoomed === isDoomed && cell.voters === voters;
   };
   return (
     a.commitIndex === b.commitIndex &&
@@ -142,11 +142,11 @@ function createCell(row: SVGGElement) {
   const strikeLine = appendSvg(group, "path", "stage-cell-strike");
   /** Free space in CSS pixels at each side of the box; -1 until the box is drawn. */
   const space = -1;
-  return { group, box, digit, strike: strikeLine, space, left: 0 };
+  return { group, box, digit, strikeLine, space, left: 0 };
 }
 
 function placeCell(cell: CellFigure, left: number, width: number, { cellHeight: height }: StageSizes): void {
-  const { box, digit, strike } = cell;
+  const { box, digit, strikeLine } = cell;
   cell.space = -1;
   // A transform on each cell would be simpler, but the browser then tracks every cell separately in every repaint.
   cell.left = Math.round(left);
@@ -154,7 +154,7 @@ function placeCell(cell: CellFigure, left: number, width: number, { cellHeight: 
   writeAttributes(digit, { x: cell.left + width / 2, y: height / 2 });
   const arm = width * 0.22;
   const [x, y] = [cell.left + width / 2, height / 2];
-  writeAttributes(strike, {
+  writeAttributes(strikeLine, {
     d: `M${x - arm} ${y - arm}L${x + arm} ${y + arm}M${x + arm} ${y - arm}L${x - arm} ${y + arm}`,
     "stroke-width": width / 8,
   });
@@ -165,9 +165,9 @@ function drawCell(
   view: LogFigureView,
   position: number,
   width: number,
-  { detail, cellDigits, scope }: StageSizes,
+  { detail, showsCellDigits, scope }: StageSizes,
 ): void {
-  const { term = 0, doomed = false, voters } = view.cells[position] ?? {};
+  const { term = 0, isDoomed = false, voters } = view.cells[position] ?? {};
   const isPlainDetail = detail === "plain";
   writeAttribute(cell.box, "rx", voters === undefined ? undefined : width);
   writeAttribute(cell.group, "data-members", voters === undefined ? undefined : "");
@@ -179,10 +179,10 @@ function drawCell(
   writeAttribute(cell.group, "data-state", state);
   writeAttribute(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
   // A presentation enlarges the whole stage.
-  setVisible(cell.strike, doomed && (width >= MIN_CROSSED_WIDTH || scope === "presented"));
+  setVisible(cell.strikeLine, isDoomed && (width >= MIN_CROSSED_WIDTH || scope === "presented"));
   // While the whole log is visible, users count its cells as writes, so the initial no-op is a thin bar. Other cells
   // get a gap to keep dark colours and dashed outlines apart.
-  const isBar = isPlainDetail && !cellDigits && view.indices[position] === 1 && isContiguous(view);
+  const isBar = isPlainDetail && !showsCellDigits && view.indices[position] === 1 && isContiguous(view);
   const space = isBar ? width * 0.36 : state === "elsewhere" ? 1.5 : 1;
   if (space === cell.space) return;
   cell.space = space;
@@ -203,7 +203,7 @@ function drawMarks(
   { cellHeight, isTerse, detail }: StageSizes,
   marks: Marks,
 ): void {
-  writeAttribute(marks.fold, "d", cells.folds.map((x) => foldPath(x, cellHeight)).join(""));
+  writeAttribute(marks.fold, "d", cells.foldCentres.map((x) => foldPath(x, cellHeight)).join(""));
   const isPlainDetail = detail === "plain";
   const committed = isPlainDetail ? undefined : entryEndX(view.indices, cells, view.commitIndex);
   const overhang = isTerse ? 2 : 4;
@@ -214,7 +214,7 @@ function drawMarks(
   );
   const applied = isPlainDetail || isTerse ? undefined : entryCentreX(view.indices, cells, view.lastApplied);
   writeAttribute(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l6 8h-12Z`);
-  const doomedXs = view.cells.flatMap((cell, index) => (cell.doomed ? [cells.lefts[index] ?? 0] : []));
+  const doomedXs = view.cells.flatMap((cell, index) => (cell.isDoomed ? [cells.lefts[index] ?? 0] : []));
   const [first, last = 0] = [doomedXs[0], doomedXs.at(-1)];
   writeAttribute(marks.rule, "d", first === undefined ? "" : `M${first} ${cellHeight + 3}H${last + cells.cellWidth}`);
 }

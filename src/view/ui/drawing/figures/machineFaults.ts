@@ -9,9 +9,9 @@ import { formatPercent } from "../../../store/format.ts";
 export interface MachineFault {
   readonly kind: "paused" | "quarantined" | "slow" | "refuses" | "lying" | "slowDisk" | "damaged" | "clock";
   /** A text of two or three words for the stage. */
-  readonly words: string;
+  readonly label: string;
   /** The text for screen readers. */
-  readonly spoken: string;
+  readonly spokenText: string;
 }
 
 function fault(
@@ -20,7 +20,7 @@ function fault(
   label: string,
   spokenText = label,
 ): readonly MachineFault[] {
-  return isActive ? [{ kind, words: label, spoken: spokenText }] : [];
+  return isActive ? [{ kind, label, spokenText }] : [];
 }
 
 type WithoutBadge = "clockDrift" | "clockSince" | "distance" | "lacksMetadata" | "isStarting" | "excluded";
@@ -29,26 +29,26 @@ type DiskBadge = "quarantined" | "lies" | "damaged";
 /** All faults of a replica, the most important first. */
 export function listMachineFaults({
   alive,
-  status: { conditions, quarantined },
+  status: { conditions, isQuarantined },
   disk,
 }: Pick<ReplicaFrame, "alive" | "status" | "disk">): readonly MachineFault[] {
   const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync } = conditions;
   const clock = describeClockFault(clockOffset, clockDrift);
   const badges: Record<Exclude<keyof FaultConditions, WithoutBadge> | DiskBadge, readonly MachineFault[]> = {
     paused: fault(paused && alive, "paused", "paused"),
-    quarantined: fault(quarantined && alive, "quarantined", "quarantined", "quarantined: its log is corrupt"),
+    quarantined: fault(isQuarantined && alive, "quarantined", "quarantined", "quarantined: its log is corrupt"),
     // Clock skew ranks above the remaining faults because elections and timestamps depend on the clock.
     clockOffset: fault(clock !== "", "clock", clock),
     refusesWrites: fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
     slowFactor: fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
-    lies: fault(disk.lies, "lying", "unsafe sync", "its disk reports syncs too early"),
+    lies: fault(disk.isLying, "lying", "unsafe sync", "its disk reports syncs too early"),
     extraDiskSync: fault(
       extraDiskSync > 0,
       "slowDisk",
       "slow disk",
       `its disk takes ${formatDuration(extraDiskSync)} longer to sync`,
     ),
-    damaged: fault(disk.damaged, "damaged", "corrupt record", "a record on its disk is corrupt"),
+    damaged: fault(disk.isDamaged, "damaged", "corrupt record", "a record on its disk is corrupt"),
   };
   return Object.values(badges).flat();
 }

@@ -12,13 +12,13 @@ import { type InlineIcons, repeatPath } from "./textLine.ts";
 /** The state of a replica that has no vote. */
 export interface NonVoterStatus {
   readonly isRemoved: boolean;
-  /** A short label. `spoken` is the version for screen readers. */
-  readonly words: string;
-  readonly spoken: string;
+  /** A short label. `spokenText` is the version for screen readers. */
+  readonly label: string;
+  readonly spokenText: string;
   /** The progress of its snapshot, such as "64 of 200". */
   readonly received?: string;
   /** How much of the data a joining replica has received, from 0 to 1. */
-  readonly share: number;
+  readonly progress: number;
 }
 
 /** The state of a replica that has no vote; undefined for a voter. `progress` is what leaders know of their followers. */
@@ -28,16 +28,16 @@ export function describeNonVoter(
 ): NonVoterStatus | undefined {
   const { replicaId, membership, alive, status } = replica;
   if (isVotingMember(replica)) return undefined;
-  if (membership === "removed" && replica.joinUndone) {
+  if (membership === "removed" && replica.wasJoinUndone) {
     const label = alive ? "not a member" : `${shownName(replicaId)} is down`;
-    return { isRemoved: true, words: label, spoken: "not a member, because its addition was rolled back", share: 0 };
+    return { isRemoved: true, label, spokenText: "not a member, because its addition was rolled back", progress: 0 };
   }
   if (membership === "removed") {
     return {
       isRemoved: true,
-      words: `${shownName(replicaId)} removed`,
-      spoken: alive ? "unaware of its removal" : "removed",
-      share: 0,
+      label: `${shownName(replicaId)} removed`,
+      spokenText: alive ? "unaware of its removal" : "removed",
+      progress: 0,
     };
   }
   const snapshotPeer = progress.find((peer) => peer.replicaId === replicaId && peer.state === "snapshot");
@@ -46,34 +46,35 @@ export function describeNonVoter(
   if (total === 0)
     return {
       isRemoved: false,
-      words: state,
-      spoken: state,
-      share: status.fetched?.share ?? Math.sign(status.vectorCount),
+      label: state,
+      spokenText: state,
+      progress: status.fetched?.fractionDone ?? Math.sign(status.vectorCount),
     };
   const received = `${formatCount(sentCount)} of ${formatCount(total)}`;
   return {
     isRemoved: false,
-    words: state,
+    label: state,
     received,
-    spoken: `${state}, has ${received} items`,
-    share: sentCount / total,
+    spokenText: `${state}, has ${received} items`,
+    progress: sentCount / total,
   };
 }
 
 /**
- * The count for one set of voters: `held` have responded and `needed` form a majority. Joint consensus has two sets.
+ * The count for one set of voters: `responding` have responded and `needed` form a majority. Joint consensus has two
+ * sets.
  */
 export interface QuorumTally {
   readonly voters: number;
-  readonly held: number;
+  readonly responding: number;
   readonly needed: number;
 }
 
 /** Counts `ids` in each voter set of the membership that this replica knows. */
 export function tallyVoters(replica: ReplicaFrame, frame: Frame, ids: readonly number[]): readonly QuorumTally[] {
-  return majorityQuorumOf(membersKnownTo(replica, frame)).map(({ among, needed }) => ({
-    voters: among.length,
-    held: among.filter((id) => ids.includes(id)).length,
+  return majorityQuorumOf(membersKnownTo(replica, frame)).map(({ electorate, needed }) => ({
+    voters: electorate.length,
+    responding: electorate.filter((id) => ids.includes(id)).length,
     needed,
   }));
 }
@@ -84,7 +85,7 @@ export function tallyVoters(replica: ReplicaFrame, frame: Frame, ids: readonly n
  */
 export function tallyResponsiveVoters(replica: ReplicaFrame, frame: Frame): readonly QuorumTally[] {
   const { replicaId, alive, status } = replica;
-  if (frame.group === undefined || frame.controller || !alive || status.role !== "leader") return [];
+  if (frame.membership === undefined || frame.controller || !alive || status.role !== "leader") return [];
   const heardSince = frame.virtualNow - frame.config.cluster.electionTimeout.max;
   const isUp = (id: number) => frame.replicas.some((candidate) => candidate.replicaId === id && candidate.alive);
   const responsivePeers = status.progress.filter(
@@ -102,12 +103,15 @@ export function buildQuorumIcons(rows: readonly QuorumTally[], width: number, he
   const tall = height / rows.length;
   const step = Math.min(rows.length === 1 ? tall - 2 : tall, (width - DIVIDER_WIDTH) / maxVoters);
   const side = step - 3;
-  const rowPaths = rows.map(({ voters, held, needed }, row) => {
+  const rowPaths = rows.map(({ voters, responding, needed }, row) => {
     const top = row * tall;
     const square = (x: number) =>
       `M${x + 1 + (x < (needed - 0.5) * step ? 0 : DIVIDER_WIDTH)} ${top + (tall - side) / 2}h${side}v${side}h${-side}z`;
     const line = `M${needed * step + 1.25} ${top + 0.5}h1.5v${tall - 1}h-1.5z`;
-    return { filled: repeatPath(square, step, 0, held) + line, hollow: repeatPath(square, step, held, voters - held) };
+    return {
+      filled: repeatPath(square, step, 0, responding) + line,
+      hollow: repeatPath(square, step, responding, voters - responding),
+    };
   });
   const [filled, hollow] = [rowPaths.map((row) => row.filled).join(""), rowPaths.map((row) => row.hollow).join("")];
   return { kind: "voters", width: maxVoters * step + DIVIDER_WIDTH, height, filled, hollow };

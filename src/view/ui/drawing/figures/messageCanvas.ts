@@ -24,7 +24,8 @@ import type { Palette } from "./palette.ts";
 import { defaultTermHue, type TermHues } from "./termHues.ts";
 
 /** The picture in which messages move: the stage, or the row of one shard. */
-export interface MessageArea extends Pick<StageLayout, "size" | "isCrowd" | "links" | "wall" | "pathBetween"> {
+export interface MessageArea
+  extends Pick<StageLayout, "size" | "hasClientColumns" | "links" | "partitionBoundary" | "pathBetween"> {
   readonly sizes: Pick<StageSizes, "isTerse" | "messageScale">;
 }
 
@@ -33,19 +34,19 @@ export interface DrawOptions {
   /** The colours of the terms. Absent: the usual ones. */
   readonly hues?: TermHues;
   /** True when messages are too quick to follow. Links then show numbers, and this canvas stays empty. */
-  readonly tooQuick: boolean;
+  readonly isTooFast: boolean;
   /** True for reduced motion, where a burst is a static mark. */
-  readonly isStill: boolean;
+  readonly reducesMotion: boolean;
   /** Id of the selected message, which gets a ring. */
-  readonly chosen: number | undefined;
+  readonly selectedId: number | undefined;
   /** The messages, by id, that a label stands in for. */
-  readonly labelled?: ReadonlyMap<number, unknown> | undefined;
+  readonly labelledMessages?: ReadonlyMap<number, unknown> | undefined;
   /** Pixels of the screen for each CSS pixel, including the zoom. */
   readonly resolution: number;
 }
 
 interface PlacedMessage extends ColouredMessage {
-  readonly place: MessagePosition;
+  readonly position: MessagePosition;
   readonly path: LinkPath;
 }
 
@@ -65,7 +66,7 @@ const MAX_REPAINT_DELAY_MS = 40;
 interface LastPaint {
   readonly at: number;
   readonly layout: MessageArea;
-  readonly chosen: number | undefined;
+  readonly selectedId: number | undefined;
   readonly topSpeed: number;
 }
 
@@ -95,17 +96,19 @@ export class MessageCanvas {
     if (frame.runId !== this.#runId) this.#bursts.clear();
     if (frame.runId !== this.#runId || options.palette !== this.#palette) this.#lastPaint = undefined;
     this.#runId = frame.runId;
-    const { tooQuick, palette, resolution, chosen, labelled } = options;
+    const { isTooFast, palette, resolution, selectedId, labelledMessages } = options;
     const wasResized = fitCanvas(this.#canvas, layout.size, resolution);
     if (palette !== this.#palette) this.#drawnKey = "";
     this.#palette = palette;
     this.#hues = options.hues ?? defaultTermHue;
     const haveBurstsMoved = this.#moveBursts(frame, layout);
-    const rest = labelled?.size ? { ...frame, flights: frame.flights.filter(({ id }) => !labelled.has(id)) } : frame;
-    const flights = tooQuick ? [] : rest.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
+    const rest = labelledMessages?.size
+      ? { ...frame, flights: frame.flights.filter(({ id }) => !labelledMessages.has(id)) }
+      : frame;
+    const flights = isTooFast ? [] : rest.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
     this.#collectBursts(rest, layout, options);
     const isEmpty = flights.length === 0 && this.#bursts.size === 0;
-    const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.wall, chosen].join();
+    const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.partitionBoundary, selectedId].join();
     if (
       !wasResized &&
       !haveBurstsMoved &&
@@ -114,7 +117,7 @@ export class MessageCanvas {
       return;
     const isMotionOnly = !wasResized && !haveBurstsMoved && !isEmpty && !this.#isBlank && this.#bursts.size === 0;
     if (isMotionOnly && this.#isWithinPixel(frame, flights, layout, options)) return;
-    this.#lastPaint = { at: frame.virtualNow, layout, chosen, topSpeed: findTopSpeed(flights, layout) };
+    this.#lastPaint = { at: frame.virtualNow, layout, selectedId, topSpeed: findTopSpeed(flights, layout) };
     this.#drawnKey = state;
     this.#isBlank = isEmpty;
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
@@ -128,7 +131,7 @@ export class MessageCanvas {
   /** True during playback if no message has moved by a whole device pixel since the last painting. */
   #isWithinPixel(frame: Frame, flights: readonly MessageFrame[], layout: MessageArea, options: DrawOptions): boolean {
     const lastPaint = this.#lastPaint;
-    if (!frame.playing || lastPaint?.layout !== layout || lastPaint.chosen !== options.chosen) return false;
+    if (!frame.isPlaying || lastPaint?.layout !== layout || lastPaint.selectedId !== options.selectedId) return false;
     const elapsed = frame.virtualNow - lastPaint.at;
     if (elapsed <= 0 || elapsed / 1_000 / frame.playbackRate > MAX_REPAINT_DELAY_MS) return false;
     const newFlights = flights.filter(({ sentAt }) => sentAt > lastPaint.at);
@@ -148,14 +151,14 @@ export class MessageCanvas {
     return hasMoved;
   }
 
-  #collectBursts(frame: Frame, layout: MessageArea, { tooQuick, isStill }: DrawOptions): void {
-    const longest = isStill ? STATIC_BURST_FACTOR : 1;
+  #collectBursts(frame: Frame, layout: MessageArea, { isTooFast, reducesMotion }: DrawOptions): void {
+    const longest = reducesMotion ? STATIC_BURST_FACTOR : 1;
     const isVisible = ({ lostAt }: MessageFrame) => {
       const progress = lostAt === undefined ? -1 : burstProgress(lostAt, frame.virtualNow, frame.playbackRate);
       return progress >= 0 && progress < longest;
     };
     for (const [id, { flight }] of this.#bursts) if (!isVisible(flight)) this.#bursts.delete(id);
-    for (const flight of tooQuick ? [] : frame.flights) {
+    for (const flight of isTooFast ? [] : frame.flights) {
       if (this.#bursts.size >= MAX_BURSTS || this.#bursts.has(flight.id) || !isVisible(flight)) continue;
       const path = layout.pathBetween(flight.from, flight.to);
       if (path !== undefined) this.#bursts.set(flight.id, placeMessage(flight, path, frame, this.#hues));
@@ -177,7 +180,7 @@ export class MessageCanvas {
       const path = layout.pathBetween(from, to);
       if (path === undefined) continue;
       messages.push(placeMessage(flight, path, frame, this.#hues));
-      if (layout.isCrowd || !(isClient(from) || isClient(to))) continue;
+      if (layout.hasClientColumns || !(isClient(from) || isClient(to))) continue;
       const key = undirectedLinkKey(from, to);
       if (drawnLinkKeys.has(key)) continue;
       // When a client talks to a replica that is not beside it, the line between them is drawn only during the message.
@@ -189,12 +192,12 @@ export class MessageCanvas {
     for (const message of omitOverlappingHeartbeats(messages, layout.sizes.messageScale))
       this.#drawFlight(context, message, layout, options);
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
-    const selected = messages.find(({ flight }) => flight.id === options.chosen);
-    if (selected !== undefined) drawRing(context, selected.place, palette.ink);
+    const selected = messages.find(({ flight }) => flight.id === options.selectedId);
+    if (selected !== undefined) drawRing(context, selected.position, palette.ink);
     const caption = decidingVoteCaption(frame);
     const captionedMessage = messages.find(({ flight }) => flight.id === caption?.flightId);
     if (caption === undefined || captionedMessage === undefined) return;
-    const { x, y, heading } = captionedMessage.place;
+    const { x, y, heading } = captionedMessage.position;
     const { sentAt, deliverAt } = captionedMessage.flight;
     // The text is on the longer part of the path; over the nearer replica it would be unreadable.
     const isPastHalfway = frame.virtualNow - sentAt > (deliverAt - sentAt) / 2;
@@ -213,36 +216,36 @@ export class MessageCanvas {
     { sizes: { messageScale: scale } }: MessageArea,
     { palette, resolution }: DrawOptions,
   ): void {
-    const { flight, place } = message;
+    const { flight, position } = message;
     const radius = messageRadius(flight, scale);
-    const tailSpace = place.room - radius;
+    const tailSpace = position.travelledPx - radius;
     const hasWholeTail = tailSpace >= TAIL.length * scale;
     if (!hasWholeTail && tailSpace > 2) {
-      context.setTransform(resolution, 0, 0, resolution, place.x * resolution, place.y * resolution);
-      strokeTail(context, place.heading, radius, tailSpace, message, palette);
+      context.setTransform(resolution, 0, 0, resolution, position.x * resolution, position.y * resolution);
+      strokeTail(context, position.heading, radius, tailSpace, message, palette);
       context.setTransform(1, 0, 0, 1, 0, 0);
     }
-    const sprite = this.#sprites.of(message, place.heading, hasWholeTail, { palette, scale, resolution });
+    const sprite = this.#sprites.get(message, position.heading, hasWholeTail, { palette, scale, resolution });
     if (sprite !== undefined) {
-      const left = Math.round(place.x * resolution) - sprite.centre.x;
-      context.drawImage(sprite.image, left, Math.round(place.y * resolution) - sprite.centre.y);
+      const left = Math.round(position.x * resolution) - sprite.centre.x;
+      context.drawImage(sprite.image, left, Math.round(position.y * resolution) - sprite.centre.y);
     }
     if (flight.entries <= countLabelThreshold(flight.shape)) return;
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
     context.textAlign = "center";
-    drawLabel(context, `×${flight.entries}`, place.x, place.y - 17, palette);
+    drawLabel(context, `×${flight.entries}`, position.x, position.y - 17, palette);
     context.setTransform(1, 0, 0, 1, 0, 0);
   }
 
   #drawBurst(
     context: CanvasRenderingContext2D,
-    { flight, hue, place: { x, y, heading } }: PlacedMessage,
+    { flight, hue, position: { x, y, heading } }: PlacedMessage,
     frame: Frame,
     { sizes: { messageScale } }: MessageArea,
-    { palette, isStill }: DrawOptions,
+    { palette, reducesMotion }: DrawOptions,
   ): void {
     const progress = burstProgress(flight.lostAt ?? 0, frame.virtualNow, frame.playbackRate);
-    const isMark = isStill || !frame.playing;
+    const isMark = reducesMotion || !frame.isPlaying;
     const burstSize = isMark ? STATIC_BURST_PROGRESS : Math.round(progress * BURST_STEPS) / BURST_STEPS;
     context.save();
     context.translate(x, y);
@@ -269,7 +272,7 @@ function placeMessage(
     flight,
     path,
     hue: messageHue(flight, config.cluster, hues),
-    place: locateMessage(path, flight, virtualNow),
+    position: locateMessage(path, flight, virtualNow),
   };
 }
 
@@ -280,7 +283,7 @@ function findTopSpeed(flights: readonly MessageFrame[], layout: MessageArea): nu
     const path = layout.pathBetween(from, to);
     if (path === undefined) continue;
     // A message reaches a partition line after half of its time, so it is up to twice as fast on one side.
-    const length = linkPathLength(path) * (path.wallAt === undefined ? 1 : 2);
+    const length = linkPathLength(path) * (path.partitionFraction === undefined ? 1 : 2);
     top = Math.max(top, length / Math.max(1, deliverAt - sentAt));
   }
   return top;
@@ -289,10 +292,10 @@ function findTopSpeed(flights: readonly MessageFrame[], layout: MessageArea): nu
 /** Drops heartbeats that would cover a message carrying entries on the same link. */
 function omitOverlappingHeartbeats(messages: readonly PlacedMessage[], scale: number): readonly PlacedMessage[] {
   const entries = messages.filter(({ flight }) => flight.shape === "entries");
-  const overlaps = ({ flight, place }: PlacedMessage, other: PlacedMessage) =>
+  const overlaps = ({ flight, position }: PlacedMessage, other: PlacedMessage) =>
     other.flight.to === flight.to &&
     other.flight.from === flight.from &&
-    Math.hypot(place.x - other.place.x, place.y - other.place.y) < CLEARANCE * scale;
+    Math.hypot(position.x - other.position.x, position.y - other.position.y) < CLEARANCE * scale;
   return messages.filter(
     (message) => message.flight.shape !== "heartbeat" || !entries.some((otherEntry) => overlaps(message, otherEntry)),
   );
@@ -302,13 +305,17 @@ function isSamePoint(a: Point, b: Point): boolean {
   return a.x === b.x && a.y === b.y;
 }
 
-function drawTemporaryLink(context: CanvasRenderingContext2D, { a, b, control }: LinkPath, palette: Palette): void {
+function drawTemporaryLink(
+  context: CanvasRenderingContext2D,
+  { a, b, controlPoint }: LinkPath,
+  palette: Palette,
+): void {
   context.strokeStyle = palette.lineStrong;
   context.lineWidth = 1;
   context.beginPath();
   context.moveTo(a.x, a.y);
-  if (control === undefined) context.lineTo(b.x, b.y);
-  else context.quadraticCurveTo(control.x, control.y, b.x, b.y);
+  if (controlPoint === undefined) context.lineTo(b.x, b.y);
+  else context.quadraticCurveTo(controlPoint.x, controlPoint.y, b.x, b.y);
   context.stroke();
 }
 

@@ -60,7 +60,7 @@ export class MessageFigure {
     const target = inspected?.kind === "message" ? inspected : selection;
     const selectedId =
       target?.kind === "message"
-        ? frame.flights.find(({ id, sentAt }) => id === target.flight && sentAt === target.sentAt)?.id
+        ? frame.flights.find(({ id, sentAt }) => id === target.messageId && sentAt === target.sentAt)?.id
         : undefined;
     this.#selectedId = message ?? selectedId;
     this.#layer?.prepare(frame, uiState, selectedId);
@@ -68,20 +68,20 @@ export class MessageFigure {
     writeAttribute(this.#element, "data-dimmed", following && "");
   }
 
-  draw(frame: Frame, linkLabels: readonly Box[], options: Omit<DrawOptions, "chosen">): void {
+  draw(frame: Frame, linkLabels: readonly Box[], options: Omit<DrawOptions, "selectedId">): void {
     if (this.#layout === undefined) return;
-    const labelledMessages = this.#layer?.draw(frame, linkLabels, options.tooQuick);
+    const labelledMessages = this.#layer?.draw(frame, linkLabels, options.isTooFast);
     this.#labels = labelledMessages;
     this.#canvas.draw(frame, this.#layout, {
       ...options,
-      labelled: labelledMessages,
+      labelledMessages,
       hues: stageHues(frame),
-      chosen: this.#selectedId,
+      selectedId: this.#selectedId,
     });
   }
 
   /** The message whose label is at `point`, or else the nearest one within `radius` CSS pixels. */
-  findAt({ flights, virtualNow }: Frame, point: Point, radius: number): MessageFrame | undefined {
+  findMessageAt({ flights, virtualNow }: Frame, point: Point, radius: number): MessageFrame | undefined {
     let nearest: MessageFrame | undefined;
     let minDistance = radius;
     for (const flight of flights) {

@@ -27,11 +27,11 @@ interface MessageGlyph {
   /** The letter in the middle of the shape; undefined for a shape without a letter. */
   readonly letter: string | undefined;
   /** True when the shape is rotated into the direction of travel. */
-  readonly turns: boolean;
+  readonly rotates: boolean;
   /** True for messages of clients and of the controller, which have no term and no colour. */
-  readonly neutral: boolean;
+  readonly isNeutral: boolean;
   /** Distance in CSS pixels from the centre of the shape to the start of its tail. */
-  readonly half: number;
+  readonly radius: number;
   /** Name of the shape in the legend. */
   readonly name: string;
 }
@@ -47,16 +47,16 @@ function defineGlyph(
     const { [paint]: d } = paths;
     return d === undefined ? [] : [{ d, paint }];
   });
-  return { parts, letter: undefined, turns: false, neutral: false, half: radius, name, ...overrides };
+  return { parts, letter: undefined, rotates: false, isNeutral: false, radius, name, ...overrides };
 }
 
 const DIAMOND = "M0-9.5L9.5 0L0 9.5L-9.5 0Z";
 const RING = circle(8.5);
 const CHECK_MARK_PATH = "M-4 .3L-1.2 3.2L4-2.8";
 const TRIANGLE = "M-7-8L9 0L-7 8Z";
-const ROTATING = { turns: true };
+const ROTATING = { rotates: true };
 const ARROWHEAD_PATH = "M-7-6H1L7 0L1 6H-7L-2 0Z";
-const CONTROL = { turns: true, neutral: true };
+const CONTROL = { rotates: true, isNeutral: true };
 
 function circle(radius: number): string {
   return `M${-radius} 0A${radius} ${radius} 0 1 1 ${radius} 0A${radius} ${radius} 0 1 1 ${-radius} 0Z`;
@@ -82,31 +82,34 @@ function segmentedRing(radius: number, count: number): string {
 /** A message of a client: a pill with a letter or a sign. */
 function clientGlyph(name: string, letter: string | undefined, line?: string): MessageGlyph {
   const pill = "M-6-9H6A9 9 0 0 1 6 9H-6A9 9 0 0 1-6-9Z";
-  return defineGlyph(name, 15, line === undefined ? { paper: pill } : { paper: pill, line }, { letter, neutral: true });
+  return defineGlyph(name, 15, line === undefined ? { paper: pill } : { paper: pill, line }, {
+    letter,
+    isNeutral: true,
+  });
 }
 
 const [ENVELOPE, ENVELOPE_FLAP] = envelopePaths(20, 14);
 
-/** The squares for the log entries in a message. Lengths are in CSS pixels; `most` limits their number. */
-const ENTRY = { side: 12, gap: 2.5, most: 3 };
+/** The squares for the log entries in a message. Lengths are in CSS pixels; `maxShown` limits their number. */
+const ENTRY = { side: 12, gap: 2.5, maxShown: 3 };
 
 /** Half the length in CSS pixels of the row of squares for this number of log entries. */
 export function entriesHalfWidth(entries: number): number {
-  const shownCount = Math.max(1, Math.min(ENTRY.most, entries));
+  const shownCount = Math.max(1, Math.min(ENTRY.maxShown, entries));
   return (shownCount * ENTRY.side + (shownCount - 1) * ENTRY.gap) / 2;
 }
 
 /** A row of squares for this number of log entries, in the direction of travel. */
 export function entryParts(entries: number): readonly ShapePart[] {
   const left = -entriesHalfWidth(entries);
-  return Array.from({ length: Math.max(1, Math.min(ENTRY.most, entries)) }, (_, index) => ({
+  return Array.from({ length: Math.max(1, Math.min(ENTRY.maxShown, entries)) }, (_, index) => ({
     d: square(left + index * (ENTRY.side + ENTRY.gap), -ENTRY.side / 2, ENTRY.side),
     paint: "solid",
   }));
 }
 
 /** Limit of log entries that a message shows as squares. */
-export const MAX_ENTRY_SQUARES = ENTRY.most;
+export const MAX_ENTRY_SQUARES = ENTRY.maxShown;
 
 /** A message that carries more writes than this is labelled with their count. */
 export function countLabelThreshold(shape: MessageShape): number {
@@ -121,7 +124,7 @@ export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
   voteRefused: defineGlyph("vote denied", 9.5, { paper: DIAMOND, line: "M-8 6L6-8" }),
   handover: defineGlyph("leadership transfer", 9.5, { solid: DIAMOND, mark: "M-4 0H4M.5-3.5L4 0L.5 3.5" }, ROTATING),
   heartbeat: defineGlyph("heartbeat", 6, { solid: circle(6) }),
-  entries: defineGlyph("entries", entriesHalfWidth(2), {}, { turns: true, parts: entryParts(2) }),
+  entries: defineGlyph("entries", entriesHalfWidth(2), {}, { rotates: true, parts: entryParts(2) }),
   accepted: defineGlyph("accepted", 8.5, { paper: RING, line: CHECK_MARK_PATH }),
   refused: defineGlyph("rejected", 8.5, { paper: RING, line: "M-4 0H4" }),
   snapshot: defineGlyph(
@@ -141,7 +144,7 @@ export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
     "connection closed",
     8.5,
     { paper: RING, line: "M-3-3L3 3M3-3L-3 3" },
-    { neutral: true },
+    { isNeutral: true },
   ),
   copy: defineGlyph("replicated write", 6, { solid: square(-6, -6, 12) }),
   copied: defineGlyph("stored on disk", 8.5, { paper: RING, line: CHECK_MARK_PATH }),

@@ -36,7 +36,7 @@ interface MessageSprite {
 
 /** Distance in CSS pixels from the centre of a message to the start of its tail. */
 export function messageRadius(flight: MessageFrame, scale: number): number {
-  return (flight.shape === "entries" ? entriesHalfWidth(flight.entries) : MESSAGE_GLYPHS[flight.shape].half) * scale;
+  return (flight.shape === "entries" ? entriesHalfWidth(flight.entries) : MESSAGE_GLYPHS[flight.shape].radius) * scale;
 }
 
 /** A message with its colour number. */
@@ -46,7 +46,7 @@ export interface ColouredMessage {
 }
 
 function tailColour({ flight, hue }: ColouredMessage, palette: Palette): string {
-  return MESSAGE_GLYPHS[flight.shape].neutral ? palette.ink2 : (palette.edge[hue] ?? palette.ink);
+  return MESSAGE_GLYPHS[flight.shape].isNeutral ? palette.ink2 : (palette.edge[hue] ?? palette.ink);
 }
 
 const SHAPE_NUMBERS = new Map(Object.keys(MESSAGE_GLYPHS).map((shape, number) => [shape, number]));
@@ -68,11 +68,11 @@ export class MessageSprites {
   }
 
   /** The picture of a message with or without its tail; undefined when the browser cannot draw one. */
-  of(message: ColouredMessage, heading: Point, hasTail: boolean, style: SpriteStyle): MessageSprite | undefined {
+  get(message: ColouredMessage, heading: Point, hasTail: boolean, style: SpriteStyle): MessageSprite | undefined {
     const { flight } = message;
     this.#setStyle(style);
     const angle = Math.round((Math.atan2(heading.y, heading.x) / (2 * Math.PI)) * HEADING_STEPS);
-    const headingStep = hasTail || MESSAGE_GLYPHS[flight.shape].turns ? angle : 0;
+    const headingStep = hasTail || MESSAGE_GLYPHS[flight.shape].rotates ? angle : 0;
     const key = spriteKey(message, headingStep, hasTail);
     const cached = this.#sprites.get(key);
     if (cached !== undefined) return cached;
@@ -137,18 +137,18 @@ function drawShape(
 ): void {
   const { palette, scale } = style;
   const figure = MESSAGE_GLYPHS[flight.shape];
-  const effectiveHue = figure.neutral ? 0 : hue;
+  const effectiveHue = figure.isNeutral ? 0 : hue;
   const fills = { solid: palette.hue[effectiveHue] ?? palette.ink, paper: palette.surface };
   context.save();
   context.scale(scale, scale);
-  if (figure.turns) context.rotate(angle);
+  if (figure.rotates) context.rotate(angle);
   for (const { d, paint } of flight.shape === "entries" ? entryParts(flight.entries) : figure.parts) {
     if (paint === "solid" || paint === "paper") {
       context.fillStyle = fills[paint];
       context.fill(canvasPath(d));
     }
     context.strokeStyle =
-      paint === "mark" ? (palette.on[effectiveHue] ?? palette.surface) : (palette.edge[effectiveHue] ?? palette.ink);
+      paint === "mark" ? (palette.onHue[effectiveHue] ?? palette.surface) : (palette.edge[effectiveHue] ?? palette.ink);
     context.lineWidth = paint === "solid" ? 1 : LINE_WIDTH;
     context.stroke(canvasPath(d));
   }

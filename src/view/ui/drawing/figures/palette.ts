@@ -16,10 +16,11 @@ export interface Palette {
   readonly onAmber: string;
   readonly red: string;
   /**
-   * Indexed by hue, where 0 is neutral. `hue` is the fill, `on` is for marks on that fill, and `edge` is the outline.
+   * Indexed by hue, where 0 is neutral. `hue` is the fill, `onHue` is for marks on that fill, and `edge` is the
+   * outline.
    */
   readonly hue: readonly string[];
-  readonly on: readonly string[];
+  readonly onHue: readonly string[];
   readonly edge: readonly string[];
   /** The typeface, without a size. */
   readonly font: string;
@@ -27,7 +28,7 @@ export interface Palette {
   readonly label: string;
   readonly strong: string;
   /** Factor for the sizes of marks, which is more than one on a large screen. */
-  readonly grow: number;
+  readonly markScale: number;
 }
 
 /** Size of a label in CSS pixels, on a screen that does not enlarge text. */
@@ -62,11 +63,11 @@ export function readPalette(element: Element): Palette {
     onAmber: colour("--on-amber"),
     red: colour("--red"),
     hue: [ink, ...termColours("")],
-    on: [colour("--on-ink"), ...termColours("-on")],
+    onHue: [colour("--on-ink"), ...termColours("-on")],
     edge: [ink, ...termColours("-edge")],
     font,
     label: `450 ${fontSpec}`,
     strong: `600 ${fontSpec}`,
-    grow: readUiScale(element),
+    markScale: readUiScale(element),
   };
 }

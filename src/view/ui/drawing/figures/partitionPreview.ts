@@ -19,7 +19,7 @@ export interface LineDraft {
   readonly a: Point;
   readonly b: Point;
   /** The groups that the line would separate; undefined while all replicas and clients are on one side. */
-  readonly cut: DrawnPartition | undefined;
+  readonly partition: DrawnPartition | undefined;
 }
 
 /** Appends a label that follows a drag. It starts hidden. */
@@ -32,7 +32,7 @@ export function createDragLabel(surface: HTMLElement) {
     // Shift the label in proportion to its position, which keeps it on the stage without measuring the text.
     writeStyle(element, "translate", `${-100 * clampBetween(0, point.x / width, 1)}% -50%`);
   };
-  return { element, say: setText };
+  return { element, setText };
 }
 
 /** Appends the preview and returns a function that updates it. */
@@ -46,13 +46,13 @@ export function createPartitionPreview(surface: HTMLElement) {
     for (const part of [element, label.element]) setVisible(part, draft !== undefined);
     if (draft === undefined) return;
     writeAttribute(element, "viewBox", `0 0 ${size.width} ${size.height}`);
-    const { a, b, cut } = draft;
+    const { a, b, partition } = draft;
     const stage = { x: 0, y: 0, ...size };
     const lineStart = rayToEdge(a, direction(b, a), stage);
     const lineEnd = rayToEdge(b, direction(a, b), stage);
-    writeAttributes(line, { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, "stroke-width": cut === undefined ? 3 : 5 });
+    writeAttributes(line, { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, "stroke-width": partition === undefined ? 3 : 5 });
     writeAttribute(rest, "d", `M${lineStart.x} ${lineStart.y}L${a.x} ${a.y}M${b.x} ${b.y}L${lineEnd.x} ${lineEnd.y}`);
     const point = { x: clampBetween(0, b.x, size.width), y: b.y > 70 ? b.y - 30 : b.y + 34 };
-    label.say(cut?.words ?? "drag across a link", point, size);
+    label.setText(partition?.groupsText ?? "drag across a link", point, size);
   };
 }

@@ -30,11 +30,11 @@ export function createQuorumArcFigure(parent: Element) {
       leader === undefined ? undefined : layoutQuorumArc(layout, frame.config, leader, labelWidth, awaitedIds);
     setVisible(element, arc !== undefined);
     if (arc === undefined) return;
-    const { from, to, radius, label, copies, waits } = arc;
+    const { from, to, radius, label, quorumSize, quorumDelay } = arc;
     writeAttribute(line, "d", `M${from.x} ${from.y}A${radius} ${radius} 0 0 1 ${to.x} ${to.y}`);
     writeAttributes(text, { x: label.x, y: label.y });
-    const price = formatLatency(micros(waits));
-    writeText(text, isTerse ? price : `${awaitedIds ? "write" : `W = ${copies}`}: ${price}`);
+    const price = formatLatency(micros(quorumDelay));
+    writeText(text, isTerse ? price : `${awaitedIds ? "write" : `W = ${quorumSize}`}: ${price}`);
   };
   return { draw };
 }

@@ -25,10 +25,10 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   let placement: Placement | undefined;
 
   const applyLayout = (replica: ReplicaLayout, sizes: StageSizes, allReplicas: readonly ReplicaLayout[]) => {
-    const namesFollower = allReplicas.filter(({ own }) => own === undefined).length <= SMALL_CLUSTER_SIZE;
+    const namesFollower = allReplicas.filter(({ ownSizes }) => ownSizes === undefined).length <= SMALL_CLUSTER_SIZE;
     placement = { replica, sizes, namesFollower };
-    body.place(replica, sizes);
-    card.place(replica.card, sizes, replica.lossNote);
+    body.applyLayout(replica, sizes);
+    card.applyLayout(replica.card, sizes, replica.lossNote);
     card.labelCells(replica === allReplicas[0] ? "log" : "");
   };
 
@@ -36,16 +36,16 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
     if (placement === undefined) return;
     const { sizes, replica, namesFollower } = placement;
     const { detail, isTerse, backlogLines, textSize, hasNote, cellWidth } = sizes;
-    const { realNow, isUnhurried, glides, isOpen, gone } = uiState;
+    const { realNow, isSlowMotion, isAnimated, isOpen, lostCount } = uiState;
     const isPlainDetail = detail === "plain";
     // A learner's ring fills up as it catches up.
-    body.glyph.draw(model, model.apart?.isRemoved === false ? model.apart.share : undefined, !namesFollower);
-    card.cells.draw(strip, glides);
+    body.glyph.draw(model, model.nonVoter?.isRemoved === false ? model.nonVoter.progress : undefined, !namesFollower);
+    card.cells.draw(strip, isAnimated);
     writeAttributes(card.cells.rule, { class: model.isLossPending ? "stage-at-risk" : "lost" });
-    const lag = lagFilter.isSettled(model.lag !== "", realNow, isUnhurried) ? model.lag : "";
-    const queueDepth = queueFilter.isSettled(model.queueDepth > 0, realNow, isUnhurried) ? model.queueDepth : 0;
-    const textKey = `${model.shape} ${model.roleWords} ${model.votes?.held} ${model.note.kind} ${model.doomed} ${gone} ${model.apart?.isRemoved}`;
-    if (!body.wordsWait(textKey, uiState)) {
+    const lag = lagFilter.isSettled(model.lag !== "", realNow, isSlowMotion) ? model.lag : "";
+    const queueDepth = queueFilter.isSettled(model.queueDepth > 0, realNow, isSlowMotion) ? model.queueDepth : 0;
+    const textKey = `${model.shape} ${model.roleText} ${model.votes?.held} ${model.note.kind} ${model.doomedCount} ${lostCount} ${model.nonVoter?.isRemoved}`;
+    if (!body.isTextThrottled(textKey, uiState)) {
       // The name of the log follows its last cell, which is not always at the end of the row.
       const cells = isPlainDetail ? strip.terms.findLastIndex((term) => term > 0) + 1 : strip.cells.length;
       card.widen(cells * cellWidth);
@@ -56,17 +56,17 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
             ...facts,
             backlogLines,
             textSize,
-            missing: strip.cells.filter(({ term }, index) => term === 0 && strip.terms[index]).length,
-            gone,
-            hasGoneLine: hasLossLine,
-            hasCopyLabel: sizes.copy !== undefined,
+            missingCount: strip.cells.filter(({ term }, index) => term === 0 && strip.terms[index]).length,
+            lostCount,
+            hasLossLine,
+            hasCopyLabel: sizes.copySpace !== undefined,
             namesFollower: namesFollower && !sizes.hidesLog,
           })
         : detailedCardText(model, { ...facts, isFull, hasNote });
-      card.say(text, isPlainDetail ? hasLossLine : isFull || (detail === "short" && isOpen));
+      card.setText(text, isPlainDetail ? hasLossLine : isFull || (detail === "short" && isOpen));
     }
     body.draw(model, uiState);
   };
 
-  return { place: applyLayout, draw, card: card.element, remove: body.remove };
+  return { applyLayout, draw, card: card.element, remove: body.remove };
 }

@@ -81,11 +81,11 @@ function cellFigure(row: SVGGElement, x: number) {
   let drawnKey = "";
 
   const draw = (cell: RecentItemCell, { cellWidth, cellHeight }: StageSizes) => {
-    const key = `${cell.title} ${cell.look} ${cell.hue} ${cell.isDeleted} ${cell.isOverwritten}`;
+    const key = `${cell.title} ${cell.state} ${cell.hue} ${cell.isDeleted} ${cell.isOverwritten}`;
     if (key === drawnKey) return;
     drawnKey = key;
     writeText(title, cell.title);
-    writeAttributes(group, { "data-look": cell.look, "data-hue": cell.hue });
+    writeAttributes(group, { "data-look": cell.state, "data-hue": cell.hue });
     const paths = itemCellPaths(cell, cellWidth, cellHeight);
     for (const part of ["body", "part", "sign", "rule"] as const) writeAttribute(figures[part], "d", paths[part]);
   };

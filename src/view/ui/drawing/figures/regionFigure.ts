@@ -16,7 +16,7 @@ function createTitledBox(areas: Element, titles: Element, name: string) {
     d: "M0 0l4 4 4-4",
   });
   return {
-    place: ({ box, label, replicas }: RegionBox): void => {
+    applyLayout: ({ box, label, replicas }: RegionBox): void => {
       for (const [attribute, value] of Object.entries(box)) writeAttribute(area, attribute, String(value));
       writeBox(title, label);
       writeAttribute(title, "aria-label", `Region ${name}: ${replicas.map(nameOf).join(", ")}`);
@@ -37,6 +37,6 @@ export function createRegionFigure(svg: Element, nodes: Element) {
     ({ name }) => createTitledBox(areas, titles, name),
   );
   return {
-    draw: (regions: readonly RegionBox[]) => figures.placeAll(regions, (figure, region) => figure.place(region)),
+    draw: (regions: readonly RegionBox[]) => figures.placeAll(regions, (figure, region) => figure.applyLayout(region)),
   };
 }

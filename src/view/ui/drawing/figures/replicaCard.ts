@@ -42,18 +42,26 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const row = createTextLine(detailsElement, "stage-row");
 
   const applyLayout = (
-    { owner, side, align, lower: expandedBox, ...box }: CardPlacement,
+    { owner, side, align, expandedBox, ...box }: CardPlacement,
     sizes: StageSizes,
     lossNote?: Box,
   ) => {
-    const { detail, shows, isTerse, backlogLines, textSize, cellWidth, cellHeight } = sizes;
+    const { detail, visibleParts, isTerse, backlogLines, textSize, cellWidth, cellHeight } = sizes;
     // All places in a replica are measured from its centre.
     writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
     const lowerBox = detail === "short" ? expandedBox : lossNote;
     writeBox(detailsElement, lowerBox ? { x: lowerBox.x - box.x, y: lowerBox.y - box.y, width: lowerBox.width } : {});
-    writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
+    writeAttributes(element, {
+      "data-detail": detail,
+      "data-shows": visibleParts,
+      "data-align": align,
+      "data-side": side,
+    });
     writeAttribute(element, "data-terse", isTerse ? "" : undefined);
-    writeAttributes(element, { "data-follows": sizes.copy && "", "data-hides-log": sizes.hidesLog ? "" : undefined });
+    writeAttributes(element, {
+      "data-follows": sizes.copySpace && "",
+      "data-hides-log": sizes.hidesLog ? "" : undefined,
+    });
     writeAttribute(element, "data-narrow", sizes.isNarrow ? "" : undefined);
     writeAttribute(element, "data-backlog", hasBacklogSpace(sizes) ? backlogLines : "in-title");
     writeStyle(element, "--card-text", `${textSize}px`);
@@ -72,13 +80,13 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   };
 
   const setText = (text: CardText, isOpen: boolean) => {
-    title.say(text.title);
-    backlog.say(text.backlog ?? []);
+    title.setText(text.title);
+    backlog.setText(text.backlog ?? []);
     writeAttribute(element, "data-untitled", text.title.length === 0 ? "" : undefined);
-    note.say(text.note);
-    row.say(text.row);
+    note.setText(text.note);
+    row.setText(text.row);
     setVisible(detailsElement, isOpen);
   };
 
-  return { element, drawing, cells, place: applyLayout, widen, labelCells, say: setText };
+  return { element, drawing, cells, applyLayout, widen, labelCells, setText };
 }

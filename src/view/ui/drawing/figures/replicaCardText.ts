@@ -17,11 +17,11 @@ export interface ReplicaBacklog {
 
 interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
   /** Number of entries that the drawn log has as dashed cells, because this replica lacks them. */
-  readonly missing: number;
+  readonly missingCount: number;
   /** Lost writes that only this replica had stored. */
-  readonly gone: number;
+  readonly lostCount: number;
   /** Whether the card has a separate line for lost writes. */
-  readonly hasGoneLine: boolean;
+  readonly hasLossLine: boolean;
   /** Below a followed item's label, "had this" would seem to mean that version. */
   readonly hasCopyLabel?: boolean;
   /** False in a large cluster, where only the other roles are worth naming. */
@@ -30,15 +30,18 @@ interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
 
 /** The plain drawing shows only the replica's state and problems. */
 export function simpleCardText(model: ReplicaViewModel, facts: SimpleCardOptions): CardText {
-  const { queueDepth, missing, gone, hasGoneLine, isTerse } = facts;
-  const hasQueue = queueDepth > 0 && (model.late !== "" || (missing > 0 && !isTerse));
+  const { queueDepth, missingCount, lostCount, hasLossLine, isTerse } = facts;
+  const hasQueue = queueDepth > 0 && (model.lagText !== "" || (missingCount > 0 && !isTerse));
   const queue: TextSpan = {
     text: hasQueue ? `queue ${formatCount(queueDepth)}` : "",
-    look: model.late === "" ? "faint" : "",
-    signs: hasQueue && hasQueueLine(facts) ? buildQueueBlocks(queueDepth, model.owedByDead, facts.textSize) : undefined,
+    className: model.lagText === "" ? "faint" : "",
+    icons:
+      hasQueue && hasQueueLine(facts)
+        ? buildQueueBlocks(queueDepth, model.waitsForDeadLeader, facts.textSize)
+        : undefined,
   };
-  const showsLostInline = gone > 0 && !hasGoneLine;
-  const loss = showsLostInline ? lostWritesSpan(model.name, gone, true) : buildLossSpan(model);
+  const showsLostInline = lostCount > 0 && !hasLossLine;
+  const loss = showsLostInline ? lostWritesSpan(model.name, lostCount, true) : buildLossSpan(model);
   const state = stateOf(model);
   // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority, or an old
   // leader whose writes are only at risk.
@@ -50,25 +53,25 @@ export function simpleCardText(model: ReplicaViewModel, facts: SimpleCardOptions
   const title: readonly TextSpan[] = [
     ...(hidesState ? [] : withVoters(state, model, isTerse)),
     loss,
-    { text: model.apart?.received ?? "", look: "faint small" },
+    { text: model.nonVoter?.received ?? "", className: "faint small" },
     {
-      text: model.shape === "dead" && model.apart?.isRemoved === false ? model.apart.words : "",
-      look: "faint small",
+      text: model.shape === "dead" && model.nonVoter?.isRemoved === false ? model.nonVoter.label : "",
+      className: "faint small",
     },
-    { text: model.answering.length === 1 ? `needs ${model.answering[0]?.needed}` : "", look: "faint small" },
+    { text: model.voterTallies.length === 1 ? `needs ${model.voterTallies[0]?.needed}` : "", className: "faint small" },
   ];
   // That a replica is down, or still leads a majority after a membership change, matters more
   // than how far it is behind.
   const keepsTitle = (model.shape === "dead" || hasMajority(model)) && !hasBacklogSpace(facts);
   return {
-    ...arrangeBacklog(title, keepsTitle ? "" : model.late, queue, facts),
-    note: hasGoneLine ? [lostWritesSpan(model.name, gone, facts.hasCopyLabel === true)] : [],
+    ...arrangeBacklog(title, keepsTitle ? "" : model.lagText, queue, facts),
+    note: hasLossLine ? [lostWritesSpan(model.name, lostCount, facts.hasCopyLabel === true)] : [],
     row: [],
   };
 }
 
-function buildLossSpan({ lossWords, isLossPending }: ReplicaViewModel): TextSpan {
-  return { text: lossWords, look: isLossPending ? "warning" : "lost" };
+function buildLossSpan({ lossText, isLossPending }: ReplicaViewModel): TextSpan {
+  return { text: lossText, className: isLossPending ? "warning" : "lost" };
 }
 
 /** A longer queue fills the row. Each further digit of its length takes the place of a block. */
@@ -86,25 +89,25 @@ function buildQueueBlocks(depth: number, isBlocked: boolean, textSize: number): 
 const SQUARES = { beside: [84, 20], alone: [76, 16] } as const;
 
 /** The replica's state, plus a leader's voter icons. On a compact card, the icons replace the text. */
-function withVoters(state: string, { answering }: ReplicaViewModel, isTerse: boolean): readonly TextSpan[] {
-  if (answering.length === 0) return [{ text: state }];
+function withVoters(state: string, { voterTallies }: ReplicaViewModel, isTerse: boolean): readonly TextSpan[] {
+  if (voterTallies.length === 0) return [{ text: state }];
   const [width, height] = SQUARES[isTerse ? "alone" : "beside"];
-  return [{ text: isTerse ? "" : state }, { text: "", signs: buildQuorumIcons(answering, width, height) }];
+  return [{ text: isTerse ? "" : state }, { text: "", icons: buildQuorumIcons(voterTallies, width, height) }];
 }
 
 /** Whether enough voters respond to this leader. */
-function hasMajority({ answering }: ReplicaViewModel): boolean {
-  return answering.length > 0 && answering.every(({ held, needed }) => held >= needed);
+function hasMajority({ voterTallies }: ReplicaViewModel): boolean {
+  return voterTallies.length > 0 && voterTallies.every(({ responding, needed }) => responding >= needed);
 }
 
 /** The text about the state of a replica: its role, its votes, or that it is down. */
 function stateOf(model: ReplicaViewModel): string {
-  if (model.apart && (model.apart.isRemoved || model.shape === "follower")) return model.apart.words;
+  if (model.nonVoter && (model.nonVoter.isRemoved || model.shape === "follower")) return model.nonVoter.label;
   if (model.shape === "dead") return `${model.name} is down`;
   if (model.votes !== undefined) return `${model.votes.held} of ${model.votes.needed} votes`;
   // After an unsafe membership change, an old leader may still have a majority. The short label leaves space to show
   // that.
-  if (model.shape === "leader") return model.roleWords === "leader" || hasMajority(model) ? "leader" : "old leader";
+  if (model.shape === "leader") return model.roleText === "leader" || hasMajority(model) ? "leader" : "old leader";
   return model.shape;
 }
 
@@ -120,8 +123,8 @@ function lostWritesSpan(name: string, lostCount: number, isCompact: boolean): Te
     lostCount === 1 ? "this" : lostCount > MAX_LOST_ICONS ? `these ${formatCount(lostCount)} writes` : "these";
   return {
     text: isCompact ? `× ${lostCount} lost` : `only ${name} had ${subject}`,
-    look: "lost strong small",
-    signs: createIcons("cross", 14 * iconCount, 14, "", repeatPath(square, 14, 0, iconCount)),
+    className: "lost strong small",
+    icons: createIcons("cross", 14 * iconCount, 14, "", repeatPath(square, 14, 0, iconCount)),
   };
 }
 
@@ -136,10 +139,11 @@ interface DetailedCardOptions extends ReplicaBacklog {
 export function detailedCardText(model: ReplicaViewModel, facts: DetailedCardOptions): CardText {
   const { lag, queueDepth, isFull, hasNote } = facts;
   const showsNote = hasNote || model.note.kind !== "plain";
-  const { apart } = model;
-  if (apart !== undefined && facts.isTerse) return { title: [{ text: apart.words, look: "small" }], note: [], row: [] };
+  const { nonVoter } = model;
+  if (nonVoter !== undefined && facts.isTerse)
+    return { title: [{ text: nonVoter.label, className: "small" }], note: [], row: [] };
   // With one line below the log, a long lag takes that line, and writes at risk move to the title.
-  if (isFull && !hasNote && model.late !== "" && model.note.kind === "doomed")
+  if (isFull && !hasNote && model.lagText !== "" && model.note.kind === "doomed")
     return {
       title: [...buildDetailedTitle(model, facts), buildLossSpan(model)],
       note: [],
@@ -155,52 +159,55 @@ export function detailedCardText(model: ReplicaViewModel, facts: DetailedCardOpt
 /** A small card leaves the name to the glyph, and uses the space for the role, lag and queue. */
 function buildDetailedTitle(model: ReplicaViewModel, facts: DetailedCardOptions): readonly TextSpan[] {
   const { lag, queueDepth, isFull, isTerse } = facts;
-  const { apart, answering, shape } = model;
+  const { nonVoter, voterTallies, shape } = model;
   const showsLag = !isFull && lag !== "";
-  if (showsLag && !isTerse && model.late !== "" && shape !== "dead" && apart === undefined && !hasMajority(model))
+  if (showsLag && !isTerse && model.lagText !== "" && shape !== "dead" && nonVoter === undefined && !hasMajority(model))
     return [
-      { text: `lag ${lag}`, look: "stage-badge small" },
+      { text: `lag ${lag}`, className: "stage-badge small" },
       {
-        text: queueDepth > 0 ? `${model.owedByDead ? "missing" : "queue"} ${formatCount(queueDepth)}` : "",
-        look: "strong small",
+        text: queueDepth > 0 ? `${model.waitsForDeadLeader ? "missing" : "queue"} ${formatCount(queueDepth)}` : "",
+        className: "strong small",
       },
     ];
-  const showsRole = (isFull || shape === "dead") && !apart?.isRemoved;
-  const queue = `${model.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
+  const showsRole = (isFull || shape === "dead") && !nonVoter?.isRemoved;
+  const queue = `${model.waitsForDeadLeader ? "□" : "■"} ${formatCount(queueDepth)}`;
   return [
-    { text: showsRole ? model.name : "", look: "stage-name" },
-    { text: "", signs: answering.length === 0 ? undefined : buildQuorumIcons(answering, isTerse ? 52 : 84, 20) },
-    { text: apart?.words ?? (showsLag && shape === "follower" ? "" : titleState(model, facts)), look: "quiet small" },
-    { text: showsLag ? lag : "", look: "stage-badge" },
-    { text: showsLag && queueDepth > 0 ? queue : "", look: "quiet strong small" },
+    { text: showsRole ? model.name : "", className: "stage-name" },
+    { text: "", icons: voterTallies.length === 0 ? undefined : buildQuorumIcons(voterTallies, isTerse ? 52 : 84, 20) },
+    {
+      text: nonVoter?.label ?? (showsLag && shape === "follower" ? "" : titleState(model, facts)),
+      className: "quiet small",
+    },
+    { text: showsLag ? lag : "", className: "stage-badge" },
+    { text: showsLag && queueDepth > 0 ? queue : "", className: "quiet strong small" },
   ];
 }
 
 /** A card without a line for the votes of a candidate counts them in its title. */
 function titleState(model: ReplicaViewModel, { isFull, isTerse }: DetailedCardOptions): string {
-  const { votes, shape, roleWords } = model;
+  const { votes, shape, roleText } = model;
   if (votes !== undefined && !isFull) return `${votes.held} of ${votes.needed} votes`;
-  if (!isTerse || shape === "leader") return roleWords;
+  if (!isTerse || shape === "leader") return roleText;
   return shape === "dead" ? "down" : shape;
 }
 
 function recordWord({ note, isLossPending }: ReplicaViewModel): TextSpan {
   const { text, kind } = note;
-  if (kind === "plain") return { text, look: "faint" };
+  if (kind === "plain") return { text, className: "faint" };
   if (kind === "doomed")
     return {
       text,
-      look: isLossPending ? "warning strong" : "lost strong",
-      signs: createIcons("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9"),
+      className: isLossPending ? "warning strong" : "lost strong",
+      icons: createIcons("cross", 10, 10, "", "M0 0l9 9m0-9l-9 9"),
     };
   const bar = (fraction: number) => `M0 0H${56 * Math.max(0, Math.min(1, fraction))}V7H0Z`;
-  return { text, look: "faint", signs: createIcons("progress", 56, 7, bar(note.share), bar(1)) };
+  return { text, className: "faint", icons: createIcons("progress", 56, 7, bar(note.fraction), bar(1)) };
 }
 
 /** The last line of a full card: lag, queue and votes. */
 function rowOf(model: ReplicaViewModel, lag: string, queueDepth: number): readonly TextSpan[] {
-  const { votes, owedByDead, hue, unapplied } = model;
-  const badge = { text: lag === "" ? "" : `lag ${lag}`, look: "stage-badge" };
+  const { votes, waitsForDeadLeader, hue, unappliedText } = model;
+  const badge = { text: lag === "" ? "" : `lag ${lag}`, className: "stage-badge" };
   if (votes !== undefined) {
     const iconCount = Math.max(votes.needed, votes.held);
     const diamond = (x: number) => `M${x + 8} 1l7 7l-7 7l-7-7Z`;
@@ -214,16 +221,16 @@ function rowOf(model: ReplicaViewModel, lag: string, queueDepth: number): readon
       hue,
     );
     // "votes" is a separate span so that it can be dropped. The diamonds convey it too.
-    return [badge, { text: `${votes.held} of ${votes.needed}`, look: "strong", signs: icons }, { text: "votes" }];
+    return [badge, { text: `${votes.held} of ${votes.needed}`, className: "strong", icons }, { text: "votes" }];
   }
   if (queueDepth > 0)
     return [
       badge,
-      { text: `${owedByDead ? "missing" : "queue"} ${formatCount(queueDepth)}`, look: "strong" },
-      { text: "", look: "quiet", signs: buildQueueBlocks(queueDepth, owedByDead, SMALL_TEXT_SIZE) },
+      { text: `${waitsForDeadLeader ? "missing" : "queue"} ${formatCount(queueDepth)}`, className: "strong" },
+      { text: "", className: "quiet", icons: buildQueueBlocks(queueDepth, waitsForDeadLeader, SMALL_TEXT_SIZE) },
     ];
-  if (unapplied !== "") return [badge, { text: unapplied, look: "faint" }];
-  return [badge, { text: model.shape === "follower" && lag === "" ? "up to date" : "", look: "faint" }];
+  if (unappliedText !== "") return [badge, { text: unappliedText, className: "faint" }];
+  return [badge, { text: model.shape === "follower" && lag === "" ? "up to date" : "", className: "faint" }];
 }
 
 function createIcons(

@@ -15,25 +15,25 @@ export interface ReplicaUiState {
   readonly isOpen: boolean;
   readonly isFocusStop: boolean;
   /** Lost writes that only this replica had stored. Zero unless the narration is about them. */
-  readonly gone: number;
+  readonly lostCount: number;
   /** What the index indicator says, for the accessible name. */
   readonly indexText?: string | undefined;
   /** The replica's version of the followed item, for the accessible name. */
   readonly copyText?: string | undefined;
-  readonly glides: boolean;
+  readonly isAnimated: boolean;
   /** Real time of this frame in milliseconds. */
   readonly realNow: number;
   /** True when even very short states may be shown immediately. */
-  readonly isUnhurried: boolean;
+  readonly isSlowMotion: boolean;
   /** True while paused, when no update is throttled. */
-  readonly isStill: boolean;
+  readonly isPaused: boolean;
 }
 
 /** The facts that every replica has, in a cluster of any kind. */
 interface NodeFacts {
   readonly accessibleName: string;
   readonly faults: readonly MachineFault[];
-  readonly apart: NonVoterStatus | undefined;
+  readonly nonVoter: NonVoterStatus | undefined;
 }
 
 /** Shortest real time in milliseconds between two changes of the name for screen readers. */
@@ -55,34 +55,34 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
 
   const applyLayout = (layout: ReplicaLayout, sizes: StageSizes): void => {
     writeBox(element, { x: layout.x, y: layout.y });
-    writeStyle(element, "--touch", `${Math.round(layout.touch)}px`);
-    faultBadge.place(layout);
+    writeStyle(element, "--touch", `${Math.round(layout.touchRadius)}px`);
+    faultBadge.applyLayout(layout);
     lastTextUpdate = undefined;
     glyph.resize(sizes);
   };
 
   /** Whether to skip this text update. A change of `textKey` or of the card's expansion is never skipped. */
-  const isTextThrottled = (textKey: string, { isOpen, realNow, isStill }: ReplicaUiState): boolean => {
+  const isTextThrottled = (textKey: string, { isOpen, realNow, isPaused }: ReplicaUiState): boolean => {
     const key = `${textKey} ${isOpen}`;
     const age = realNow - (lastTextUpdate?.at ?? Number.NEGATIVE_INFINITY);
-    if (!isStill && lastTextUpdate?.key === key && age >= 0 && age < TEXT_UPDATE_INTERVAL_MS) return true;
+    if (!isPaused && lastTextUpdate?.key === key && age >= 0 && age < TEXT_UPDATE_INTERVAL_MS) return true;
     lastTextUpdate = { at: realNow, key };
     return false;
   };
 
   const draw = (
-    { accessibleName, faults, apart }: NodeFacts,
-    { isSelected, isOpen, isFocusStop, isStill, realNow, indexText, copyText }: ReplicaUiState,
+    { accessibleName, faults, nonVoter }: NodeFacts,
+    { isSelected, isOpen, isFocusStop, isPaused, realNow, indexText, copyText }: ReplicaUiState,
   ): void => {
     faultBadge.draw(faults, isOpen);
-    writeAttribute(element, "data-apart", apart && (apart.isRemoved ? "removed" : "joins"));
+    writeAttribute(element, "data-apart", nonVoter && (nonVoter.isRemoved ? "removed" : "joins"));
     writeAttribute(element, "data-selected", isSelected ? "" : undefined);
     writeAttribute(element, "data-open", isOpen ? "" : undefined);
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
-    if (!isStill && realNow - nameUpdatedAt < ARIA_LABEL_INTERVAL_MS && realNow >= nameUpdatedAt) return;
+    if (!isPaused && realNow - nameUpdatedAt < ARIA_LABEL_INTERVAL_MS && realNow >= nameUpdatedAt) return;
     nameUpdatedAt = realNow;
     writeAttribute(element, "aria-label", [accessibleName, indexText, copyText].filter(Boolean).join(", "));
   };
 
-  return { element, glyph, place: applyLayout, wordsWait: isTextThrottled, draw, remove: () => element.remove() };
+  return { element, glyph, applyLayout, isTextThrottled, draw, remove: () => element.remove() };
 }

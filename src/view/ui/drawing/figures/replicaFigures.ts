@@ -1,6 +1,6 @@
 /** Draws all replicas, using the leader-based or leaderless figure as appropriate. */
 
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
@@ -37,7 +37,7 @@ export class ReplicaFigures {
 
   /** Draws every replica of a frame at its position in the layout. */
   draw(frame: Frame, layout: StageLayout, uiStateOf: UiStateOf, withheld: Withheld): void {
-    const hasPeers = frame.written !== undefined;
+    const hasPeers = frame.recentWrites !== undefined;
     // The indicators of the previous layout may have to be hidden.
     const drawsIndexes = layout.sizes.showsIndex || this.#layout?.sizes.showsIndex === true;
     if (layout !== this.#layout || hasPeers !== this.#hasPeers) {
@@ -45,9 +45,11 @@ export class ReplicaFigures {
       this.#hasPeers = hasPeers;
       const { replicas, sizes } = layout;
       this.#followers.placeAll(hasPeers ? [] : replicas, (figure, replica) =>
-        figure.place(replica, replica.own ?? sizes, replicas),
+        figure.applyLayout(replica, replica.ownSizes ?? sizes, replicas),
       );
-      this.#peers.placeAll(hasPeers ? replicas : [], (figure, replica) => figure.place(replica, replica.own ?? sizes));
+      this.#peers.placeAll(hasPeers ? replicas : [], (figure, replica) =>
+        figure.applyLayout(replica, replica.ownSizes ?? sizes),
+      );
     }
     const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, uiStateOf) : uiStateOf;
     if (hasPeers) this.#drawPeers(frame, withIndex);
@@ -62,7 +64,7 @@ export class ReplicaFigures {
     for (const replica of frame.replicas) {
       const { replicaId } = replica;
       const state = indicator.describe(replica, frame, withheld);
-      const figure = this.#followers.of(replicaId) ?? this.#peers.of(replicaId);
+      const figure = this.#followers.get(replicaId) ?? this.#peers.get(replicaId);
       const replicaLayout = layout.replicas.find((candidate) => candidate.replicaId === replicaId);
       if (figure !== undefined && replicaLayout !== undefined)
         indicator.drawOnCard(figure.card, replicaLayout.card.width, state);
@@ -72,31 +74,31 @@ export class ReplicaFigures {
   }
 
   #requireLeaderless(): LeaderlessCode {
-    return present(this.#leaderless, "the code for leaderless replicas");
+    return assertDefined(this.#leaderless, "the code for leaderless replicas");
   }
 
   #drawPeers(frame: Frame, uiStateOf: UiStateOf): void {
     const { buildContext, buildViewModel } = this.#requireLeaderless();
     const context = buildContext(frame);
     for (const replica of frame.replicas) {
-      const { replicaId, peer } = replica;
-      if (peer === undefined) continue;
+      const { replicaId, leaderless } = replica;
+      if (leaderless === undefined) continue;
       const uiState = uiStateOf(replicaId);
-      const markedId = uiState.isUnhurried ? context.newest?.id : undefined;
-      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), markedId, uiState);
+      const markedId = uiState.isSlowMotion ? context.newest?.id : undefined;
+      this.#peers.get(replicaId)?.draw(buildViewModel(replica, leaderless, context), markedId, uiState);
     }
   }
 
   #drawFollowers(frame: Frame, uiStateOf: UiStateOf): void {
     const cluster = buildClusterContext(frame);
     const { stripIndices: indices, replicas, virtualNow } = frame;
-    const terms = indices.map((_, index) => Math.max(...replicas.map(({ strip }) => strip[index]?.term ?? 0)));
+    const terms = indices.map((_, index) => Math.max(...replicas.map(({ logCells }) => logCells[index]?.term ?? 0)));
     for (const replica of replicas) {
       const { commitIndex, lastApplied } = replica.status;
-      const { strip: cells, lastLogIndex, doomedCount } = replica;
+      const { logCells: cells, lastLogIndex, doomedCount } = replica;
       const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, doomedCount, terms, hues: cluster.hues };
       const model = buildReplicaViewModel(replica, cluster, virtualNow);
-      this.#followers.of(replica.replicaId)?.draw(model, strip, uiStateOf(replica.replicaId));
+      this.#followers.get(replica.replicaId)?.draw(model, strip, uiStateOf(replica.replicaId));
     }
   }
 }

@@ -37,8 +37,8 @@ export function createGlyphBase<Rings, Body extends "path" | "circle">(
   const cross = appendSvg(element, "path", "stage-cross");
   const name = appendSvg(element, "text", "stage-glyph-name centred");
   const termLabel = appendSvg(element, "text", "stage-term centred");
-  const resize = ({ disc: radius, reach }: GlyphSizes) => {
-    writeAttribute(focus, "r", reach + 5);
+  const resize = ({ discRadius: radius, outerRadius }: GlyphSizes) => {
+    writeAttribute(focus, "r", outerRadius + 5);
     writeAttributes(outline, { r: radius, "stroke-width": Math.max(1.5, radius / 22) });
     const arm = radius * 0.42;
     const d = `M${-arm} ${-arm}L${arm} ${arm}M${-arm} ${arm}L${arm} ${-arm}`;
@@ -47,19 +47,19 @@ export function createGlyphBase<Rings, Body extends "path" | "circle">(
     writeAttribute(name, "font-size", type.name);
     writeAttributes(termLabel, { "font-size": type.term, y: type.termAt });
   };
-  return { element, behind: backLayer, disc, name, word: termLabel, resize };
+  return { element, backLayer, disc, name, termLabel, resize };
 }
 
 /** Adds the disc of a replica to `parent`, with its centre at the origin, for leader-based clusters. */
 export function createReplicaGlyph(parent: Element) {
   const frame = createGlyphBase(parent, "path", (group) => ({
     track: appendSvg(group, "circle", "stage-track"),
-    arrived: appendSvg(group, "circle", "stage-arrived", { pathLength: 1, transform: "rotate(-90)" }),
+    progressRing: appendSvg(group, "circle", "stage-arrived", { pathLength: 1, transform: "rotate(-90)" }),
     countdown: appendSvg(group, "circle", "stage-countdown", { pathLength: 1, transform: "rotate(-90)" }),
     leaderRing: appendSvg(group, "circle", "stage-leader-ring"),
   }));
-  const { element, disc: body, name, word: term } = frame;
-  const { track, arrived, countdown, leaderRing } = frame.behind;
+  const { element, disc: body, name, termLabel: term } = frame;
+  const { track, progressRing, countdown, leaderRing } = frame.backLayer;
   let sizes: GlyphSizes | undefined;
   let drawnKey = "";
 
@@ -67,8 +67,8 @@ export function createReplicaGlyph(parent: Element) {
     sizes = next;
     drawnKey = "";
     frame.resize(next);
-    for (const ring of [track, arrived, countdown])
-      writeAttributes(ring, { r: next.ring, "stroke-width": next.ringWidth });
+    for (const ring of [track, progressRing, countdown])
+      writeAttributes(ring, { r: next.ringRadius, "stroke-width": next.ringWidth });
     writeAttributes(leaderRing, { r: next.leaderRing, "stroke-width": next.leaderRingWidth });
   };
 
@@ -82,7 +82,7 @@ export function createReplicaGlyph(parent: Element) {
     isLargeCluster = false,
   ) => {
     if (sizes === undefined) return;
-    const { disc, diamond, detail } = sizes;
+    const { discRadius, diamondRadius, detail } = sizes;
     // The plain picture shows a countdown only after a heartbeat has been missed.
     const hidesCountdown = detail === "plain" && (model.countdown ?? 0) > HEALTHY_COUNTDOWN;
     const remaining = hidesCountdown || copyProgress !== undefined ? 0 : model.countdown;
@@ -93,10 +93,14 @@ export function createReplicaGlyph(parent: Element) {
     drawnKey = key;
     writeAttribute(element, "data-shape", model.shape);
     writeAttribute(element, "data-hue", model.hue ?? defaultTermHue(model.term));
-    writeAttribute(body, "d", model.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
+    writeAttribute(
+      body,
+      "d",
+      model.shape === "candidate" ? outlinePath(diamondRadius, DIAMOND) : outlinePath(discRadius, DISC),
+    );
     // A closed ring would look like the leader's.
-    setVisible(arrived, copyProgress !== undefined && copyProgress < 1 && model.shape !== "dead");
-    writeAttribute(arrived, "stroke-dasharray", `${(copyProgress ?? 0).toFixed(3)} 2`);
+    setVisible(progressRing, copyProgress !== undefined && copyProgress < 1 && model.shape !== "dead");
+    writeAttribute(progressRing, "stroke-dasharray", `${(copyProgress ?? 0).toFixed(3)} 2`);
     setVisible(track, remaining !== undefined && (copyProgress === undefined || model.shape !== "dead"));
     setVisible(countdown, remaining !== undefined && remaining > 0);
     if (steps !== undefined) {
@@ -105,16 +109,16 @@ export function createReplicaGlyph(parent: Element) {
     }
     const isDead = model.shape === "dead";
     const label = `term ${model.term}`;
-    const { hasNumber, hasWord, hasShortWord, nameAt, termAt } =
-      model.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(disc);
+    const { hasNumber, showsTermWord, hasShortWord, nameY, termAt } =
+      model.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(discRadius);
     const fitsShortWord = hasShortWord && model.term < 10;
-    writeAttribute(name, "y", nameAt);
+    writeAttribute(name, "y", nameY);
     writeAttribute(term, "y", termAt);
     setVisible(name, !isDead);
     setVisible(term, !isDead && hasNumber);
     writeText(name, model.name);
-    const hidesTerm = isLargeCluster && !diamondTextMetrics(sizes, "term 99").hasWord;
-    writeText(term, (hasWord || fitsShortWord) && !hidesTerm ? label : String(model.term));
+    const hidesTerm = isLargeCluster && !diamondTextMetrics(sizes, "term 99").showsTermWord;
+    writeText(term, (showsTermWord || fitsShortWord) && !hidesTerm ? label : String(model.term));
   };
 
   return { element, resize, draw };
@@ -140,9 +144,9 @@ export function glyphTextMetrics(disc: number) {
   return {
     hasNumber,
     hasShortWord,
-    hasWord: showsTermWord,
+    showsTermWord,
     name: Math.round(Math.max(disc * 0.68, Math.min(disc * 1.4, clampBetween(MIN_FONT_PX, disc, SMALL_NAME_PX)))),
-    nameAt: hasNumber ? -disc * (showsTermWord ? 0.14 : isTight ? 0.27 : 0.2) : 0,
+    nameY: hasNumber ? -disc * (showsTermWord ? 0.14 : isTight ? 0.27 : 0.2) : 0,
     term: Math.max(MIN_FONT_PX, Math.round(Math.max(disc * 0.27, Math.min(disc * 0.34, SMALL_TERM_PX)))),
     termAt: disc * (isTight ? 0.32 : showsTermWord ? 0.46 : 0.5),
   };
@@ -152,16 +156,20 @@ export function glyphTextMetrics(disc: number) {
 const CHARACTER = { width: 0.55, height: 0.75 };
 
 /** A diamond narrows quickly, so its term is closer to the centre, and is a bare number unless all of `label` fits. */
-function diamondTextMetrics({ disc, diamond }: GlyphSizes, label: string): ReturnType<typeof glyphTextMetrics> {
-  const metrics = glyphTextMetrics(disc);
-  const termAt = Math.max(6, disc * 0.24);
-  const showsTermWord = termAt + (metrics.term * (CHARACTER.height + label.length * CHARACTER.width)) / 2 <= diamond;
+function diamondTextMetrics(
+  { discRadius, diamondRadius }: GlyphSizes,
+  label: string,
+): ReturnType<typeof glyphTextMetrics> {
+  const metrics = glyphTextMetrics(discRadius);
+  const termAt = Math.max(6, discRadius * 0.24);
+  const showsTermWord =
+    termAt + (metrics.term * (CHARACTER.height + label.length * CHARACTER.width)) / 2 <= diamondRadius;
   return {
     ...metrics,
-    hasWord: showsTermWord,
+    showsTermWord,
     hasShortWord: false,
     termAt,
-    nameAt: metrics.hasNumber ? -disc * 0.3 : 0,
+    nameY: metrics.hasNumber ? -discRadius * 0.3 : 0,
   };
 }
 

@@ -30,7 +30,7 @@ type GlyphShape = "leader" | "follower" | "candidate" | "dead";
 type ReplicaNote =
   | { readonly kind: "plain"; readonly text: string }
   | { readonly kind: "doomed"; readonly text: string }
-  | { readonly kind: "snapshot"; readonly text: string; readonly share: number };
+  | { readonly kind: "snapshot"; readonly text: string; readonly fraction: number };
 
 export interface ReplicaViewModel {
   readonly name: string;
@@ -38,30 +38,30 @@ export interface ReplicaViewModel {
   readonly term: number;
   /** The colour number of the term. */
   readonly hue: number;
-  readonly roleWords: string;
+  readonly roleText: string;
   /** The share of the replica's election timeout that is left, from 0 to 1; undefined when there is no countdown. */
   readonly countdown: number | undefined;
   readonly note: ReplicaNote;
   /** Acknowledged writes in this replica's log that will be rolled back. The drawn log may show fewer. */
-  readonly doomed: number;
+  readonly doomedCount: number;
   /** The text about these writes under the log; empty without any. */
-  readonly lossWords: string;
+  readonly lossText: string;
   readonly isLossPending: boolean;
   /** The number of votes that a candidate has, and the number that it needs. */
   readonly votes: { readonly held: number; readonly needed: number } | undefined;
   /** The voters that respond to this leader. Empty until the first membership change. */
-  readonly answering: readonly QuorumTally[];
+  readonly voterTallies: readonly QuorumTally[];
   /** The state of a replica without a vote; undefined for a voter. */
-  readonly apart: NonVoterStatus | undefined;
+  readonly nonVoter: NonVoterStatus | undefined;
   readonly queueDepth: number;
   /** True when the entries that the replica lacks would have to come from a dead leader. */
-  readonly owedByDead: boolean;
+  readonly waitsForDeadLeader: boolean;
   /** The lag as text; empty when the replica is up to date. */
   readonly lag: string;
   /** The formatted lag if it is long or the replica is down. Otherwise empty. */
-  readonly late: string;
+  readonly lagText: string;
   /** Shown instead of the lag while there is no leader and the replica's log is complete. Otherwise empty. */
-  readonly unapplied: string;
+  readonly unappliedText: string;
   readonly faults: readonly MachineFault[];
   readonly accessibleName: string;
 }
@@ -79,9 +79,9 @@ interface ClusterContext {
   readonly frame: Frame;
   readonly hues: TermHues;
   /** The replicas with the most up-to-date logs. Only filled while there is no leader. */
-  readonly complete: readonly ReplicaFrame[];
+  readonly mostUpToDate: readonly ReplicaFrame[];
   /** A text about the entries that the drawn logs omit; empty when there are none. */
-  readonly leftOut: string;
+  readonly omittedText: string;
 }
 
 /** Live leaders, the highest term first. */
@@ -121,8 +121,8 @@ export function buildClusterContext(frame: Frame): ClusterContext {
     progress: leaders.flatMap(({ status }) => status.progress),
     frame,
     hues: stageHues(frame),
-    complete: leaders.length === 0 ? withNewestLog(frame) : [],
-    leftOut: describeOmittedEntries(frame.stripIndices),
+    mostUpToDate: leaders.length === 0 ? withNewestLog(frame) : [],
+    omittedText: describeOmittedEntries(frame.stripIndices),
   };
 }
 
@@ -143,7 +143,7 @@ export function buildReplicaViewModel(
   const shape = shapeOfRole(replica);
   const nonVoter = describeNonVoter(replica, cluster.progress);
   // This replica has every entry, but needs a leader to tell it that the last ones are committed.
-  const isComplete = cluster.complete.includes(replica);
+  const isComplete = cluster.mostUpToDate.includes(replica);
   const unappliedText =
     isComplete && replica.alive && replica.lagEntries > 0 ? `${formatCount(replica.lagEntries)} not applied` : "";
   // Entries from before a replica joined do not count as lag.
@@ -152,33 +152,34 @@ export function buildReplicaViewModel(
   // While nothing commits, the replicas that have every entry lag just as much as their leader.
   const trailsLeader = replica.queueDepth > 0 || replica.lag > cluster.leaderLag;
   // After a membership change, pre-votes are counted too: they show why no leader can be elected.
-  const isCampaigning = shape === "candidate" && (status.role === "candidate" || cluster.frame.group !== undefined);
+  const isCampaigning =
+    shape === "candidate" && (status.role === "candidate" || cluster.frame.membership !== undefined);
   // During joint consensus, show the voter set that is further from a majority.
   const rows = isCampaigning ? tallyVoters(replica, cluster.frame, status.votes) : [];
-  const [weakestTally] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
-  const votes = weakestTally && { held: weakestTally.held, needed: weakestTally.needed };
+  const [weakestTally] = rows.toSorted((a, b) => a.responding - a.needed - (b.responding - b.needed));
+  const votes = weakestTally && { held: weakestTally.responding, needed: weakestTally.needed };
   const model = {
     name: shownName(replica.replicaId),
     shape,
     term: status.currentTerm,
     hue: cluster.hues(status.currentTerm),
-    roleWords: describeRole(replica, cluster),
+    roleText: describeRole(replica, cluster),
     countdown:
       shape === "dead" || shape === "leader" || cluster.frame.controller
         ? undefined
         : electionTimeoutRemaining(replica, virtualNow),
     note: noteOf(replica, cluster),
-    doomed: replica.doomedCount,
+    doomedCount: replica.doomedCount,
     isLossPending: replica.doomedCount > 0 && cluster.losses.pending > 0,
-    lossWords: describeLoss(replica, cluster),
+    lossText: describeLoss(replica, cluster),
     votes,
-    answering: tallyResponsiveVoters(replica, cluster.frame),
-    apart: nonVoter,
+    voterTallies: tallyResponsiveVoters(replica, cluster.frame),
+    nonVoter,
     queueDepth: isComplete ? 0 : replica.queueDepth,
-    owedByDead: cluster.leader === undefined,
+    waitsForDeadLeader: cluster.leader === undefined,
     lag: isBehind ? formatDuration(replica.lag) : "",
-    unapplied: unappliedText,
-    late:
+    unappliedText,
+    lagText:
       mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? formatDuration(replica.lag) : "",
     faults: listMachineFaults(replica),
   };
@@ -231,7 +232,7 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
     return {
       kind: "snapshot",
       text: `snapshot, ${formatCount(sentCount)} of ${formatCount(total)}`,
-      share: sentCount / total,
+      fraction: sentCount / total,
     };
   }
   if (status.takeover) return { kind: "plain", text: "taking over, no writes yet" };
@@ -246,25 +247,27 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
 function accessibleName(
   model: Omit<ReplicaViewModel, "accessibleName">,
   replica: ReplicaFrame,
-  { leftOut, frame: { controller } }: ClusterContext,
+  { omittedText, frame: { controller } }: ClusterContext,
 ): string {
-  const { name, roleWords, term, votes, lag, faults, apart, answering } = model;
-  const parts = [`replica ${name}`, roleWords, `term ${term}`];
+  const { name, roleText, term, votes, lag, faults, nonVoter, voterTallies } = model;
+  const parts = [`replica ${name}`, roleText, `term ${term}`];
   if (controller)
     parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
   if (replica.alive && replica.status.dropped) parts.push(`not waiting for ${formatNames(replica.status.dropped)}`);
   if (replica.alive && replica.status.takeover) parts.push("taking over");
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
-  if (lag !== "" && model.late !== "" && model.queueDepth > 0) parts.push(`queue ${formatCount(model.queueDepth)}`);
-  parts.push(...faults.map(({ spoken }) => spoken));
+  if (lag !== "" && model.lagText !== "" && model.queueDepth > 0) parts.push(`queue ${formatCount(model.queueDepth)}`);
+  parts.push(...faults.map(({ spokenText }) => spokenText));
   if (replica.doomedCount > 0) parts.push(`${plural(replica.doomedCount, "acknowledged write")} will be rolled back`);
   // The log of a newcomer ends before entry 0 until its snapshot has arrived.
   const end = replica.lastLogIndex < 0 ? "has no log yet" : `log ends at entry ${formatCount(replica.lastLogIndex)}`;
-  if (leftOut !== "") parts.push(`${end}, ${leftOut} not shown`);
-  if (apart !== undefined) parts.push(apart.spoken);
+  if (omittedText !== "") parts.push(`${end}, ${omittedText} not shown`);
+  if (nonVoter !== undefined) parts.push(nonVoter.spokenText);
   parts.push(
-    ...answering.map(({ held, voters, needed }) => `${held} of ${voters} voters responding, ${needed} needed`),
+    ...voterTallies.map(
+      ({ responding, voters, needed }) => `${responding} of ${voters} voters responding, ${needed} needed`,
+    ),
   );
   return parts.join(", ");
 }

@@ -36,18 +36,18 @@ class RingTransition {
 
   /** Call before applying the new layout. Nothing is animated unless `isAnimated` is set. */
   prepare(input: StageInput, isAnimated: boolean): void {
-    const distanceKeys = input.far?.map(({ replicaId, step }) => `${replicaId}:${step}`);
-    const members = `${input.ring} ${nonVotersKey(input)} ${input.held === undefined ? distanceKeys : "held"}`;
+    const distanceKeys = input.distantReplicas?.map(({ replicaId, step }) => `${replicaId}:${step}`);
+    const members = `${input.ring} ${nonVotersKey(input)} ${input.dragged === undefined ? distanceKeys : "held"}`;
     const isChanged = members !== this.#members;
     this.#members = members;
     if (!isChanged) return;
     const replicas = [...this.#replicaLayer.querySelectorAll<HTMLElement>("[data-replica]")];
-    const presentIds = [...input.ring, ...(input.outside ?? []).map(({ replicaId }) => replicaId)].map(String);
+    const presentIds = [...input.ring, ...(input.nonVoters ?? []).map(({ replicaId }) => replicaId)].map(String);
     const focusedReplica = replicas.find((element) => element.matches(":focus"));
     // Keep the focus on the stage when the focused replica is removed.
     if (focusedReplica && !presentIds.includes(focusedReplica.dataset.replica ?? ""))
       this.#surface.focus({ preventScroll: true });
-    if (!isAnimated || input.held !== undefined || typeof this.#replicaLayer.animate !== "function") return;
+    if (!isAnimated || input.dragged !== undefined || typeof this.#replicaLayer.animate !== "function") return;
     this.#previousRects = new Map(replicas.map((element) => [element, element.getBoundingClientRect()]));
   }
 
@@ -95,7 +95,7 @@ class RingTransition {
  * Loaded lazily, because the first frame does not need it.
  */
 export const LAZY_STAGE_FEATURES = {
-  wholeLayout: computeFullLayout,
+  computeFullLayout,
   withDistances,
   findProjectorGrowth,
   RingMovement: RingTransition,

@@ -83,9 +83,9 @@ const huesByFrame = new WeakMap<Frame, TermHues>();
 export function stageHues(frame: Frame): TermHues {
   const cached = huesByFrame.get(frame);
   if (cached !== undefined) return cached;
-  const visibleTerms = frame.replicas.flatMap(({ status, strip }) => [
+  const visibleTerms = frame.replicas.flatMap(({ status, logCells }) => [
     status.currentTerm,
-    ...strip.map(({ term }) => term),
+    ...logCells.map(({ term }) => term),
   ]);
   const hues = distinctHues([...visibleTerms, ...frame.flights.map(({ term }) => term)], frame.leaderships);
   huesByFrame.set(frame, hues);
@@ -94,6 +94,6 @@ export function stageHues(frame: Frame): TermHues {
 
 /** The terms whose log entries are grey in a frame, because a newer term has their colour. */
 export function listGreyTerms(frame: Frame): readonly number[] {
-  const terms = new Set(frame.replicas.flatMap(({ strip }) => strip.map(({ term }) => term)));
+  const terms = new Set(frame.replicas.flatMap(({ logCells }) => logCells.map(({ term }) => term)));
   return [...terms].filter((term) => stageHues(frame)(term) === GREY_HUE);
 }

@@ -19,8 +19,8 @@ export interface InlineIcons {
 export interface TextSpan {
   readonly text: string;
   /** The classes of the text, which give it its colour and weight. */
-  readonly look?: string;
-  readonly signs?: InlineIcons | undefined;
+  readonly className?: string;
+  readonly icons?: InlineIcons | undefined;
 }
 
 /** Appends a line, and returns its element and a function that sets its content. */
@@ -28,12 +28,12 @@ export function createTextLine(parent: Element, className: string) {
   const element = appendHtml(parent, "span", `stage-words ${className}`);
   const parts: ReturnType<typeof createSpanElement>[] = [];
   const setText = (spans: readonly TextSpan[]) => {
-    const visibleSpans = spans.filter(({ text, signs }) => text !== "" || signs !== undefined);
+    const visibleSpans = spans.filter(({ text, icons }) => text !== "" || icons !== undefined);
     while (parts.length < visibleSpans.length) parts.push(createSpanElement(element));
     for (const [index, part] of parts.entries()) part(visibleSpans[index]);
     setVisible(element, visibleSpans.length > 0);
   };
-  return { element, say: setText };
+  return { element, setText };
 }
 
 function createSpanElement(parent: Element) {
@@ -44,10 +44,10 @@ function createSpanElement(parent: Element) {
   return (span: TextSpan | undefined) => {
     setVisible(element, span !== undefined);
     if (span === undefined) return;
-    writeAttribute(element, "class", span.look ?? "");
+    writeAttribute(element, "class", span.className ?? "");
     if (text.data !== span.text) text.data = span.text;
-    if (span.signs !== undefined) drawing ??= signFigure(element);
-    drawing?.(span.signs);
+    if (span.icons !== undefined) drawing ??= signFigure(element);
+    drawing?.(span.icons);
   };
 }
 

@@ -23,11 +23,11 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
     ({ card, copy, space }) => appendCopyLabel(card, copy, space),
   );
   return {
-    drawCopies: ({ followed }) => {
-      const placedCopies = layout.replicas.flatMap(({ replicaId, own }): readonly PlacedCopy[] => {
-        const copy = followed?.copies.find((candidate) => candidate.replicaId === replicaId);
+    drawCopies: ({ followedItem }) => {
+      const placedCopies = layout.replicas.flatMap(({ replicaId, ownSizes }): readonly PlacedCopy[] => {
+        const copy = followedItem?.copies.find((candidate) => candidate.replicaId === replicaId);
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
-        const space = (own ?? layout.sizes).copy;
+        const space = (ownSizes ?? layout.sizes).copySpace;
         return copy && card && space ? [{ copy, card, space }] : [];
       });
       copyLabels.placeAll(placedCopies, () => undefined);
@@ -39,20 +39,20 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
 export const FOLLOWING_FEATURE: FollowingFeature = {
   listVariants: listFollowingVariants,
   createLayer,
-  describeReplica: ({ followed }, replicaId) => {
-    const copy = followed?.copies.find((candidate) => candidate.replicaId === replicaId);
+  describeReplica: ({ followedItem }, replicaId) => {
+    const copy = followedItem?.copies.find((candidate) => candidate.replicaId === replicaId);
     return copy && describeCopy(copy);
   },
-  summariseClient: ({ followed }, client) => {
+  summariseClient: ({ followedItem }, client) => {
     // A search is no operation on the item, but it can miss the client's own write too.
-    const isSearch = client.last?.what === "search" && client.missed?.id === followed?.id;
-    const missedWrite = isSearch ? describeMissedWrite(client)?.brief : undefined;
-    if (missedWrite !== undefined) return { what: "its search", words: missedWrite, sign: "warning" };
-    const text = describeClientOperation(followed?.operations ?? [], client.clientId);
+    const isSearch = client.last?.operation === "search" && client.missedWrite?.id === followedItem?.id;
+    const missedWrite = isSearch ? describeMissedWrite(client)?.briefText : undefined;
+    if (missedWrite !== undefined) return { operation: "its search", text: missedWrite, icon: "warning" };
+    const text = describeClientOperation(followedItem?.operations ?? [], client.clientId);
     return {
-      what: text?.action ?? "",
-      words: text?.warning ?? "",
-      sign: text?.warning ? "warning" : text?.isWaiting ? "open" : "none",
+      operation: text?.action ?? "",
+      text: text?.warning ?? "",
+      icon: text?.warning ? "warning" : text?.isWaiting ? "open" : "none",
     };
   },
 };

@@ -14,7 +14,7 @@ export interface LabelledMessage {
   readonly hue: number;
   readonly isLost: boolean;
   readonly textSize: number;
-  readonly taken: Obstacles;
+  readonly obstacles: Obstacles;
 }
 
 export interface MessageLabel {
@@ -26,7 +26,7 @@ export interface MessageLabel {
 const ARROW_LENGTH = 14;
 
 export function createMessageLabel(labels: Element, routes: Element, message: LabelledMessage): MessageLabel {
-  const { flight, path, text, hue, isLost, textSize, taken } = message;
+  const { flight, path, text, hue, isLost, textSize, obstacles } = message;
   const attributes = { "data-hue": hue, "data-lost": isLost ? "" : undefined };
   const element = appendHtml(labels, "span", "message-label", { ...attributes, "data-flight": flight.id });
   writeStyle(element, "font-size", `${textSize}px`);
@@ -45,8 +45,8 @@ export function createMessageLabel(labels: Element, routes: Element, message: La
   const route = appendSvg(routes, "path", "message-route", { ...attributes, d });
   const arrow = { x: ARROW_LENGTH * heading.x, y: ARROW_LENGTH * heading.y };
   const outerSize = { width: size.width + Math.abs(arrow.x), height: size.height + Math.abs(arrow.y) };
-  const partitionFraction = flight.lostAt === undefined ? undefined : path.wallAt;
-  const track = findLabelTrack(path, outerSize, partitionFraction ?? 1, taken);
+  const partitionFraction = flight.lostAt === undefined ? undefined : path.partitionFraction;
+  const track = findLabelTrack(path, outerSize, partitionFraction ?? 1, obstacles);
 
   const move: MessageLabel["move"] = (now, otherLabels, isChosen) => {
     // A blocked message reaches the partition line after half of its time.

@@ -28,8 +28,13 @@ function formatLabel(message: ItemMessage, isLost: boolean, isCompact: boolean):
   return isLost ? `× ${text.replace("✓ ", "")}${isCompact ? "" : " dropped"}` : text;
 }
 
-function locateStatusIcon({ pill, align }: ClientLayout): Box {
-  const corner = { x: align === "end" ? pill.x : pill.x + pill.width, y: pill.y, width: 0, height: 0 };
+function locateStatusIcon({ clientBox, align }: ClientLayout): Box {
+  const corner = {
+    x: align === "end" ? clientBox.x : clientBox.x + clientBox.width,
+    y: clientBox.y,
+    width: 0,
+    height: 0,
+  };
   return inflateBox(corner, STATUS_ICON_OVERHANG / 2);
 }
 
@@ -57,11 +62,14 @@ function listMessages(
   overlays: readonly Box[],
   { isFollowing, traffic }: LabelChoice,
 ): readonly LabelledMessage[] {
-  const { followed, flights, virtualNow, config } = frame;
-  const isCompact = layout.sizes.copy?.isCompact ?? true;
+  const { followedItem, flights, virtualNow, config } = frame;
+  const isCompact = layout.sizes.copySpace?.isCompact ?? true;
   const textSize = Math.max(layout.sizes.textSize, isCompact ? 0 : MIN_ROOMY_TEXT_SIZE);
-  const taken = withBoxes({ ...layout.taken, walls: [] }, [...overlays, ...layout.clients.map(locateStatusIcon)]);
-  const ofItem = new Map(isFollowing ? followed?.messages.map((message) => [message.flight, message]) : []);
+  const obstacles = withBoxes({ ...layout.obstacles, partitionLines: [] }, [
+    ...overlays,
+    ...layout.clients.map(locateStatusIcon),
+  ]);
+  const ofItem = new Map(isFollowing ? followedItem?.messages.map((message) => [message.messageId, message]) : []);
   const messages = [...new Set([...ofItem.keys(), ...traffic.keys()])].flatMap((id): readonly LabelledMessage[] => {
     const flight = flights.find((candidate) => candidate.id === id);
     const path = flight && layout.pathBetween(flight.from, flight.to);
@@ -71,7 +79,7 @@ function listMessages(
     const hue = messageHue(flight, config.cluster, stageHues(frame));
     const message = ofItem.get(id);
     const text = message ? formatLabel(message, isLost, isCompact) : (traffic.get(id) ?? "");
-    return [{ flight, path, text, hue, isLost, textSize, taken }];
+    return [{ flight, path, text, hue, isLost, textSize, obstacles }];
   });
   return messages
     .sort((a, b) => Number(a.isLost) - Number(b.isLost) || linkPathLength(a.path) - linkPathLength(b.path))
@@ -94,8 +102,8 @@ export function createMessageLabelLayer(svg: Element, nodes: Element, layout: St
   // The headline and the inspector tell a screen reader about the messages.
   const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
   const messages = new FigureSet<LabelledMessage, MessageLabel>(
-    ({ flight: { summary: _, ...flight }, text, isLost, taken }) =>
-      [Object.values(flight), text, isLost, taken.boxes.length].join(),
+    ({ flight: { summary: _, ...flight }, text, isLost, obstacles }) =>
+      [Object.values(flight), text, isLost, obstacles.boxes.length].join(),
     (message) => createMessageLabel(labels, routes, message),
   );
   let badges: readonly Box[] = [];
@@ -106,7 +114,7 @@ export function createMessageLabelLayer(svg: Element, nodes: Element, layout: St
       const isFollowing = following !== undefined;
       choice = { isFollowing, traffic: labelsTraffic ? labelTraffic(frame, layout, isFollowing, chosenId) : new Map() };
       outlinedIds = [chosenId, message];
-      badges = choice.traffic.size || frame.followed?.messages.length ? measureBadges(svg, layout) : [];
+      badges = choice.traffic.size || frame.followedItem?.messages.length ? measureBadges(svg, layout) : [];
     },
     draw: (frame, linkLabels, isTooFast) => {
       const boxes = new Map<number, Box>();

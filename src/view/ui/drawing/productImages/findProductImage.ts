@@ -38,6 +38,6 @@ export function findProductImage(payload: ItemPayload): string | undefined {
   return (
     imagesByName.get(name) ??
     [...imagesByName].find(([knownName]) => extractHeadNoun(knownName) === extractHeadNoun(name))?.[1] ??
-    catalogue.find((section) => section.category === category)?.picture
+    catalogue.find((section) => section.category === category)?.image
   );
 }

@@ -16,10 +16,10 @@ export interface AxisKind extends ScreenReaderPhrases {
   readonly band: string;
   readonly queue: string;
   /** Long name of the lane of queues, for places with enough space. */
-  readonly wholeQueue: string;
+  readonly longQueueName: string;
   readonly bandText: (values: LaneValues) => string;
   /** The replica that the band shows at a given time: the leader, or the last write's coordinator. */
-  readonly bandOwner: (values: LaneValues) => ReplicaId | undefined;
+  readonly bandReplicaOf: (values: LaneValues) => ReplicaId | undefined;
 }
 
 export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
@@ -27,25 +27,25 @@ export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
     hasTerms: true,
     band: "Term",
     queue: "Queue",
-    wholeQueue: "Queue depth",
+    longQueueName: "Queue depth",
     bandText: ({ term }) => term,
-    bandOwner: ({ leaderships }) => leaderships[0]?.replicaId,
-    spokenBand: ({ leaderships }) =>
+    bandReplicaOf: ({ leaderships }) => leaderships[0]?.replicaId,
+    describeBand: ({ leaderships }) =>
       leaderships.map((span) => `${shownName(span.replicaId)} is leader in term ${span.term}`).join(", ") ||
       "no leader",
-    spokenQueue: "queue",
+    queueName: "queue",
     keepsWrites: false,
   },
   leaderless: {
     hasTerms: false,
     band: "Via",
     queue: "Stale",
-    wholeQueue: "Missing or stale items",
+    longQueueName: "Missing or stale items",
     bandText: ({ write }) => formatCoordinator(write),
-    bandOwner: ({ write }) => write?.writer,
-    spokenBand: ({ write }) =>
+    bandReplicaOf: ({ write }) => write?.writer,
+    describeBand: ({ write }) =>
       `last write coordinated by ${formatCoordinator(write).replace("–", "an unknown replica")}`,
-    spokenQueue: "missing or stale items",
+    queueName: "missing or stale items",
     keepsWrites: true,
   },
 };

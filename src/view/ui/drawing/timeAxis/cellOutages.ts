@@ -1,12 +1,12 @@
 /** The timeline's outages in a run from the drill. The cell's outage replaces those that join several clients' waits. */
 import { nameOf } from "../../../../base/ids.ts";
-import { later } from "../../../../base/units.ts";
+import { maxTime } from "../../../../base/units.ts";
 import type { DrillResult } from "../../../store/drillResult.ts";
 import type { OutageHistory, TimelineOutage } from "../../../store/requests/outageHistory.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 
 /** The timeline repaints whenever it gets a new object. */
-const cache = new WeakMap<OutageHistory, { readonly key: readonly unknown[]; readonly shown: OutageHistory }>();
+const cache = new WeakMap<OutageHistory, { readonly key: readonly unknown[]; readonly outages: OutageHistory }>();
 
 export function selectCellOutages(state: ViewState, result: DrillResult): OutageHistory {
   const { outages, sharded, virtualNow } = state;
@@ -17,16 +17,16 @@ export function selectCellOutages(state: ViewState, result: DrillResult): Outage
     cell && knownUntil >= cell.to,
     knownUntil > endsAt,
   ];
-  const key = [result, sharded?.shown, hasCellBegun, hasCellEnded, isPastEnd];
+  const key = [result, sharded?.selectedShard, hasCellBegun, hasCellEnded, isPastEnd];
   const cached = cache.get(outages);
-  if (cached?.key.every((part, index) => part === key[index])) return cached.shown;
+  if (cached?.key.every((part, index) => part === key[index])) return cached.outages;
 
   const replace = (spans: readonly TimelineOutage[], hasCell: boolean): readonly TimelineOutage[] => {
     const cellOutage = cell && hasCellBegun && hasCell ? cell : undefined;
     const otherOutages = spans.flatMap((span): readonly TimelineOutage[] => {
       const { from, to = knownUntil, clients } = span;
       // The drill has measured nothing after its end.
-      if (to > endsAt) return [{ ...span, from: later(from, endsAt) }];
+      if (to > endsAt) return [{ ...span, from: maxTime(from, endsAt) }];
       const isLeftOut = clients.every((id) => isolatedClients.includes(nameOf(id)));
       return isLeftOut || (cellOutage && from <= cellOutage.to && to >= cellOutage.from)
         ? []
@@ -40,9 +40,9 @@ export function selectCellOutages(state: ViewState, result: DrillResult): Outage
   const isOverview = outages.byShard.length > 0;
   const shownOutages = {
     ...outages,
-    overall: replace(outages.overall, isOverview || (sharded?.shown ?? 0) === cell?.shard),
+    overall: replace(outages.overall, isOverview || (sharded?.selectedShard ?? 0) === cell?.shard),
     byShard: outages.byShard.map((spans, shard) => replace(spans, shard === cell?.shard)),
   };
-  cache.set(outages, { key, shown: shownOutages });
+  cache.set(outages, { key, outages: shownOutages });
   return shownOutages;
 }

@@ -7,9 +7,9 @@ import type { Leadership } from "../../../../model/protocol/frame.ts";
 import type { WriteSample } from "../../../../model/protocol/samples.ts";
 import {
   highestReplicaValue,
+  type IndexedReplicaValue,
   lastSampleAt,
   lowestReplicaValue,
-  type SlotValue,
 } from "../../../layout/timeline/laneScales.ts";
 import { type LeaderInterval, leaderIntervalAt } from "../../../layout/timeline/leaderIntervals.ts";
 import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
@@ -107,7 +107,7 @@ export function readLanesAt(
   const rows = {
     lag,
     queue: sample?.queueDepth ?? [],
-    kept: sample?.kept ?? [],
+    kept: sample?.hintCounts ?? [],
     recall: recallsAt(lanes, at, lag),
   };
   return {
@@ -121,7 +121,7 @@ export function readLanesAt(
 }
 
 function countHintsFor(id: ReplicaId, replicas: readonly ReplicaSummary[]): number {
-  return replicas.reduce((sum, { keeps }) => sum + (keeps.find(({ to }) => to === id)?.count ?? 0), 0);
+  return replicas.reduce((sum, { hints }) => sum + (hints.find(({ to }) => to === id)?.count ?? 0), 0);
 }
 
 /**
@@ -165,7 +165,7 @@ export function readLanesAtPlayhead(
 /** The value of a lane as text, and its replica if that is highlighted or stands out. A dash is an unknown value. */
 export interface LaneText {
   readonly value: string;
-  readonly owner?: string;
+  readonly replicaName?: string;
 }
 
 function shareText(fraction: number): string {
@@ -194,7 +194,7 @@ export function formatLaneValues(values: LaneValues): Readonly<Record<LaneName, 
     const value = laneValue === undefined ? "–" : FORMATTERS[lane](laneValue.value);
     return replicaName === undefined
       ? { value }
-      : { value, owner: lane === "kept" ? `for ${shownName(replicaName)}` : shownName(replicaName) };
+      : { value, replicaName: lane === "kept" ? `for ${shownName(replicaName)}` : shownName(replicaName) };
   };
   return {
     lag: replicaLaneText("lag"),
@@ -213,8 +213,8 @@ export function formatLaneValues(values: LaneValues): Readonly<Record<LaneName, 
 }
 
 /** For example, "348 ms r2". */
-export function formatValueWithReplica({ value, owner }: LaneText): string {
-  return owner === undefined ? value : `${value} ${owner}`;
+export function formatValueWithReplica({ value, replicaName }: LaneText): string {
+  return replicaName === undefined ? value : `${value} ${replicaName}`;
 }
 
 /** Name of the replica that accepted a write, such as "r2"; a dash when it is unknown. */
@@ -232,8 +232,8 @@ export function formatAllReplicas({ rows }: LaneValues, lane: keyof ReplicaRows)
 
 /** Parts of the sentence for screen readers that depend on the cluster type. */
 export interface ScreenReaderPhrases {
-  readonly spokenBand: (values: LaneValues) => string;
-  readonly spokenQueue: string;
+  readonly describeBand: (values: LaneValues) => string;
+  readonly queueName: string;
   /** Whether the cluster stores hints, and so has a lane for them. */
   readonly keepsWrites: boolean;
 }
@@ -241,11 +241,11 @@ export interface ScreenReaderPhrases {
 /** Summarises all values in one sentence for screen readers. */
 export function describeLaneValues(
   values: LaneValues,
-  { spokenBand, spokenQueue, keepsWrites }: ScreenReaderPhrases,
+  { describeBand, queueName, keepsWrites }: ScreenReaderPhrases,
 ): string {
   const { lag, queue, kept, recall, writes, availability } = formatLaneValues(values);
   const { p50, p99 } = values.bucket ?? {};
-  const parts = [spokenBand(values), `lag ${toSpokenText(lag)}`, `${spokenQueue} ${toSpokenText(queue)}`];
+  const parts = [describeBand(values), `lag ${toSpokenText(lag)}`, `${queueName} ${toSpokenText(queue)}`];
   if (keepsWrites) parts.push(`hints ${formatValueWithReplica(kept)}`);
   parts.push(`search recall ${toSpokenText(recall)}`, `last write ${writes.value.replace("–", "none")}`);
   if (p50 !== undefined && p99 !== undefined) parts.push(`p50 ${formatDuration(p50)}, p99 ${formatDuration(p99)}`);
@@ -253,9 +253,9 @@ export function describeLaneValues(
   return `${formatClock(values.at)}: ${parts.join("; ")}`;
 }
 
-function toSpokenText({ value, owner }: LaneText): string {
+function toSpokenText({ value, replicaName }: LaneText): string {
   const text = value.replace("–", "unknown");
-  return owner === undefined ? text : `${text} on ${owner}`;
+  return replicaName === undefined ? text : `${text} on ${replicaName}`;
 }
 
 function termsOf(leaderships: readonly Leader[]): string {
@@ -265,12 +265,12 @@ function termsOf(leaderships: readonly Leader[]): string {
 function formatLaneValue(
   row: readonly number[],
   replica: ReplicaId | undefined,
-  extremeOf: (row: readonly number[]) => SlotValue | undefined = highestReplicaValue,
+  extremeOf: (row: readonly number[]) => IndexedReplicaValue | undefined = highestReplicaValue,
 ): ReplicaValue | undefined {
   if (replica !== undefined) {
     const value = row[slotOf(replica)];
     return value === undefined || Number.isNaN(value) ? undefined : { replicaId: replica, value };
   }
   const extreme = extremeOf(row);
-  return extreme && { replicaId: replicaId(extreme.slot + 1), value: extreme.value };
+  return extreme && { replicaId: replicaId(extreme.replicaIndex + 1), value: extreme.value };
 }

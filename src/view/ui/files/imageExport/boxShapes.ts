@@ -1,6 +1,6 @@
 /** Draws the background, border and outline of an HTML box, and the shape that clips the box. */
 import { isTransparent, toPixels, toPortableColour } from "./cssValues.ts";
-import { placeAt, type SvgAttributes, svgElement } from "./svgElement.ts";
+import { type SvgAttributes, svgElement, toRectAttributes } from "./svgElement.ts";
 
 const SIDES = ["top", "right", "bottom", "left"] as const;
 
@@ -28,7 +28,7 @@ export function drawRoundedBox(
 ): SVGElement {
   const radius = Math.min(toPixels(style.borderTopLeftRadius, box.width), box.width / 2, box.height / 2);
   return svgElement("rect", {
-    ...placeAt(box, inset),
+    ...toRectAttributes(box, inset),
     ...(radius > Math.max(0, inset) && { rx: radius - inset }),
     ...paint,
   });
@@ -97,6 +97,8 @@ export function drawClipPath(
   const [dx, dy] = [toPixels(left, width), toPixels(top, height)];
   return svgElement(
     "rect",
-    placeAt(new DOMRect(x + dx, y + dy, width - dx - toPixels(right, width), height - dy - toPixels(bottom, height))),
+    toRectAttributes(
+      new DOMRect(x + dx, y + dy, width - dx - toPixels(right, width), height - dy - toPixels(bottom, height)),
+    ),
   );
 }

@@ -5,12 +5,12 @@ import { svgElement } from "./svgElement.ts";
 /** The texts below the picture, from the largest to the smallest. Empty ones are omitted. */
 export interface Caption {
   readonly headline: string;
-  readonly words: readonly string[];
+  readonly paragraphs: readonly string[];
   readonly facts: readonly string[];
 }
 
 /** The margin around the view and the caption, in CSS pixels. */
-export const MARGIN = 16;
+export const EXPORT_MARGIN_PX = 16;
 
 /** The lines of `text` in a font. A line breaks after a space, or after a slash or question mark of an address. */
 function wrapText(text: string, font: string, maxWidth: number): readonly string[] {
@@ -28,7 +28,7 @@ function wrapText(text: string, font: string, maxWidth: number): readonly string
 
 /** The lines of the caption below a stage of this size, and the lower edge of the picture. */
 export function layoutCaption(
-  { headline, words, facts }: Caption,
+  { headline, paragraphs: words, facts }: Caption,
   stage: StageSize,
   style: CSSStyleDeclaration,
 ): { readonly lines: readonly SVGElement[]; readonly bottom: number } {
@@ -43,14 +43,14 @@ export function layoutCaption(
   for (const { texts, size, weight, fill } of paragraphs) {
     const font = { "font-family": fontFamily, "font-size": size, "font-weight": weight, fill };
     for (const text of texts.flatMap((paragraph) =>
-      wrapText(paragraph, `${weight} ${size}px ${fontFamily}`, stage.width - 2 * MARGIN),
+      wrapText(paragraph, `${weight} ${size}px ${fontFamily}`, stage.width - 2 * EXPORT_MARGIN_PX),
     )) {
       y += Math.round(1.35 * size);
-      const line = svgElement("text", { x: MARGIN, y, ...font });
+      const line = svgElement("text", { x: EXPORT_MARGIN_PX, y, ...font });
       line.textContent = text;
       lines.push(line);
     }
-    y += MARGIN / 2;
+    y += EXPORT_MARGIN_PX / 2;
   }
-  return { lines, bottom: y + MARGIN / 2 };
+  return { lines, bottom: y + EXPORT_MARGIN_PX / 2 };
 }

@@ -1,7 +1,7 @@
 /** Copies an SVG drawing of the page so that it looks the same without the page's style sheets. */
 import { hasTransform, toContentBox, toPortableColour } from "./cssValues.ts";
 import { readPath, transformPath } from "./straightPaths.ts";
-import { formatMatrix, placeAt, svgElement } from "./svgElement.ts";
+import { formatMatrix, svgElement, toRectAttributes } from "./svgElement.ts";
 
 const INHERITED_PROPERTIES = [
   ...["color", "fill", "fill-opacity", "fill-rule", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray"],
@@ -103,6 +103,6 @@ function copyChildren(parent: Element, parentStyle: CSSStyleDeclaration): readon
 /** The drawing's own opacity is left to the caller, as for any other box. */
 export function copyDrawing(drawing: SVGSVGElement, box: DOMRect, style: CSSStyleDeclaration): SVGElement {
   const { opacity: _, ...attributes } = readAttributes(drawing, style);
-  const contentRect = placeAt(toContentBox(box, style));
+  const contentRect = toRectAttributes(toContentBox(box, style));
   return svgElement("svg", { ...attributes, ...contentRect }, copyChildren(drawing, style));
 }

@@ -1,5 +1,5 @@
 /** Reads computed CSS values. */
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 
 /** A length in pixels. A percentage refers to `referenceLength`. */
 export function toPixels(length: string | undefined, referenceLength = 0): number {
@@ -14,7 +14,7 @@ export function isTransparent(colour: string): boolean {
 /** Converts a mixed colour to sRGB, because programs other than browsers know no other notation. */
 export function toPortableColour(value: string): string {
   if (!/^(color|oklab|oklch)\(/.test(value)) return value;
-  const context = present(document.createElement("canvas").getContext("2d") ?? undefined, "a canvas");
+  const context = assertDefined(document.createElement("canvas").getContext("2d") ?? undefined, "a canvas");
   context.fillStyle = value;
   context.fillRect(0, 0, 1, 1);
   const [red, green, blue, alpha = 255] = context.getImageData(0, 0, 1, 1).data;

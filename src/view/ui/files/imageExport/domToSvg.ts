@@ -8,7 +8,7 @@ import { copyDrawing } from "./copyDrawing.ts";
 import { hasTransform, toContentBox, toPixels } from "./cssValues.ts";
 import { measurePseudoElements, measureUpright, type Pseudo } from "./measuring.ts";
 import { PaintedBoxes } from "./paintedBoxes.ts";
-import { formatMatrix, placeAt, type SvgAttributes, svgElement } from "./svgElement.ts";
+import { formatMatrix, type SvgAttributes, svgElement, toRectAttributes } from "./svgElement.ts";
 import { drawFieldValue, drawText } from "./textShapes.ts";
 
 /** Content that is not positioned lies between the z-indexes -1 and 0. */
@@ -21,7 +21,7 @@ interface Layer {
 
 interface Conversion {
   /** A selector for the elements to leave out. */
-  readonly omitted: string;
+  readonly omittedSelector: string;
   readonly clips: SVGElement[];
   readonly boxes: PaintedBoxes;
   /** The converted pseudo-elements, by their owners. */
@@ -86,7 +86,7 @@ function convertContent(
   if (!(element instanceof HTMLCanvasElement)) return convertChildren(element, style, conversion);
   if (!isVisible || element.width * element.height === 0) return [];
   assertCanvasReadable();
-  const contentRect = placeAt(toContentBox(box, style));
+  const contentRect = toRectAttributes(toContentBox(box, style));
   return [toFlowLayer(svgElement("image", { href: element.toDataURL(), preserveAspectRatio: "none", ...contentRect }))];
 }
 
@@ -130,7 +130,12 @@ function convertBox(
 function convertElement(element: Element, conversion: Conversion): readonly Layer[] {
   const style = getComputedStyle(element);
   const isForScreenReaders = style.clipPath === "inset(50%)";
-  if (style.display === "none" || style.opacity === "0" || isForScreenReaders || element.matches(conversion.omitted))
+  if (
+    style.display === "none" ||
+    style.opacity === "0" ||
+    isForScreenReaders ||
+    element.matches(conversion.omittedSelector)
+  )
     return [];
   if (style.display === "contents") return convertChildren(element, style, conversion);
   return measureUpright(element, style, (transform) => {
@@ -149,7 +154,7 @@ function convertPseudoElements(root: Element, conversion: Conversion): void {
 /** Reads the page at once, so later changes do not reach the result. `omittedSelector` selects the elements to leave out. */
 export async function domToSvg(roots: readonly Element[], omittedSelector: string): Promise<readonly SVGElement[]> {
   const conversion: Conversion = {
-    omitted: omittedSelector,
+    omittedSelector,
     clips: [],
     boxes: new PaintedBoxes(),
     pseudos: { before: new Map(), after: new Map() },

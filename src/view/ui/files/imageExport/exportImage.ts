@@ -1,7 +1,7 @@
 /** Exports the open view as an SVG or PNG image, with a caption that identifies the run. */
 import { assertCanvasReadable } from "../../drawing/figures/canvasNoise.ts";
 import { sanitiseXmlText } from "../../drawing/figures/xmlText.ts";
-import { type Caption, layoutCaption, MARGIN } from "./caption.ts";
+import { type Caption, EXPORT_MARGIN_PX, layoutCaption } from "./caption.ts";
 import { domToSvg } from "./domToSvg.ts";
 import { svgElement } from "./svgElement.ts";
 import { svgToPng } from "./svgToPng.ts";
@@ -24,7 +24,14 @@ function measureBounds(parts: readonly Element[]): DOMRect {
   const boxes = parts.map((part) => part.getBoundingClientRect());
   const [x, y] = [Math.min(...boxes.map(({ left }) => left)), Math.min(...boxes.map(({ top }) => top))];
   const [endX, endY] = [Math.max(...boxes.map(({ right }) => right)), Math.max(...boxes.map(({ bottom }) => bottom))];
-  return new DOMRect(...[x - MARGIN, y - MARGIN, endX - x + 2 * MARGIN, endY - y + 1.5 * MARGIN].map(Math.round));
+  return new DOMRect(
+    ...[
+      x - EXPORT_MARGIN_PX,
+      y - EXPORT_MARGIN_PX,
+      endX - x + 2 * EXPORT_MARGIN_PX,
+      endY - y + 1.5 * EXPORT_MARGIN_PX,
+    ].map(Math.round),
+  );
 }
 
 export async function exportImage(format: "svg" | "png", caption: Caption): Promise<Blob> {

@@ -1,6 +1,6 @@
 /** Has the browser paint the few boxes that SVG shapes cannot describe, such as a hatched background. */
 import { assertCanvasReadable } from "../../drawing/figures/canvasNoise.ts";
-import { placeAt, svgElement } from "./svgElement.ts";
+import { svgElement, toRectAttributes } from "./svgElement.ts";
 import { rasterizeSvg } from "./svgToPng.ts";
 
 /** The space for a shadow, in CSS pixels. */
@@ -26,7 +26,7 @@ export class PaintedBoxes {
     ].join(";");
     const escaped = css.replace(/[&"<]/g, (character) => `&#${character.charCodeAt(0)};`);
     const markup = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"><foreignObject width="100%" height="100%"><div xmlns="http://www.w3.org/1999/xhtml" style="${escaped}"/></foreignObject></svg>`;
-    const image = svgElement("image", { ...placeAt(box, -SHADOW_MARGIN), preserveAspectRatio: "none" });
+    const image = svgElement("image", { ...toRectAttributes(box, -SHADOW_MARGIN), preserveAspectRatio: "none" });
     this.#pendingBoxes.set(markup, {
       width,
       height,

@@ -15,7 +15,7 @@ export function svgElement(
 }
 
 /** The position and size of `box`, moved inwards on every side by `inset`. */
-export function placeAt({ x, y, width, height }: DOMRect, inset = 0): SvgAttributes {
+export function toRectAttributes({ x, y, width, height }: DOMRect, inset = 0): SvgAttributes {
   return { x: x + inset, y: y + inset, width: Math.max(0, width - 2 * inset), height: Math.max(0, height - 2 * inset) };
 }
 

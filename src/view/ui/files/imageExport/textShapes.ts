@@ -7,7 +7,7 @@ export const TABULAR_NUMBERS_RULE = ".tabular{font-variant-numeric:tabular-nums}
 
 interface Line {
   readonly from: number;
-  readonly first: DOMRect;
+  readonly firstLetterRect: DOMRect;
   to: number;
   right: number;
   isTruncated?: true;
@@ -38,9 +38,9 @@ function measureLines(node: Text): readonly Line[] {
       if (line !== undefined) line.isTruncated = true;
       break;
     }
-    if (line !== undefined && Math.abs(line.first.top - box.top) < box.height / 2)
+    if (line !== undefined && Math.abs(line.firstLetterRect.top - box.top) < box.height / 2)
       Object.assign(line, { to, right: box.right });
-    else lines.push({ from: index, first: box, to, right: box.right });
+    else lines.push({ from: index, firstLetterRect: box, to, right: box.right });
   }
   return lines;
 }
@@ -60,7 +60,7 @@ function readFont(style: CSSStyleDeclaration): SvgAttributes {
 
 /** Each line keeps its width, also in a program that substitutes another font. */
 export function drawText(node: Text, style: CSSStyleDeclaration): readonly SVGElement[] {
-  return measureLines(node).flatMap(({ from, to, first: { x, y, height }, right, isTruncated }) => {
+  return measureLines(node).flatMap(({ from, to, firstLetterRect: { x, y, height }, right, isTruncated }) => {
     const commonAttributes = { y: y + height / 2, ...readFont(style) };
     const text = svgElement(
       "text",

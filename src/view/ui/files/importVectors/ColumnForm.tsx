@@ -1,6 +1,6 @@
 /** The import step that asks for a file's columns, and for a text file's separator and encoding. */
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
-import { choicesIn } from "../../../../data/importing/fileChoices.ts";
+import { pickFileChoices } from "../../../../data/importing/fileChoices.ts";
 import type { DataFileOptions } from "../../../../data/importing/fileReading.ts";
 import { BINARY_EXTENSION, fileExtension } from "../../../../data/readers/fileExtension.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -74,7 +74,7 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
     event.preventDefault();
     const { sample, leavesOutNonFinite, embedder, queryEmbedder } = choices;
     onRead({
-      ...choicesIn({ sample, leavesOutNonFinite, embedder, queryEmbedder }),
+      ...pickFileChoices({ sample, leavesOutNonFinite, embedder, queryEmbedder }),
       ...(content === "" ? {} : { content }),
       ...(texts.trim() === "" ? {} : { textColumn: texts.trim() }),
       ...(separator === "" ? {} : { separator }),

@@ -26,10 +26,10 @@ const EMBEDDER_CHOICES = [
 
 /** Says how to get the model if this site does not have it. */
 function ModelNote({
-  isWanted,
+  isRequired,
   failure,
 }: {
-  readonly isWanted: boolean;
+  readonly isRequired: boolean;
   readonly failure?: string | undefined;
 }): ReactNode {
   const { embeddingService } = useServices();
@@ -42,17 +42,17 @@ function ModelNote({
     return () => window.removeEventListener("focus", check);
   }, [embeddingService]);
   if (failure !== undefined) return null;
-  return problem ?? (isWanted ? MODEL_NOTE : "Choose Meaning to use an embedding model.");
+  return problem ?? (isRequired ? MODEL_NOTE : "Choose Meaning to use an embedding model.");
 }
 
 interface FieldsProps {
-  readonly loading: FileImport;
+  readonly fileImport: FileImport;
   /** The error of the last attempt, which the preview shows. */
   readonly failure: string | undefined;
 }
 
-function SampleOffer({ file, loading }: { readonly file: TextFile; readonly loading: FileImport }): ReactNode {
-  const { choices, readAgain } = loading;
+function SampleOffer({ file, fileImport }: { readonly file: TextFile; readonly fileImport: FileImport }): ReactNode {
+  const { choices, rereadFile } = fileImport;
   const rows = file.ids.length;
   const stride = Math.ceil(rows / SUGGESTED_SAMPLE_ROWS);
   const smaller = [{ first: SUGGESTED_SAMPLE_ROWS }, ...(choices.sample ? [] : [{ every: stride }])];
@@ -61,8 +61,8 @@ function SampleOffer({ file, loading }: { readonly file: TextFile; readonly load
   return (
     <div className="line wrap">
       {stride > 1 ? <p className="note wide">The model may need minutes for {formatCount(rows)} texts.</p> : null}
-      {(loading.hasFile ? samples : []).map((sample) => (
-        <Button key={describeSample(sample)} onClick={() => readAgain({ ...choices, sample })}>
+      {(fileImport.hasFile ? samples : []).map((sample) => (
+        <Button key={describeSample(sample)} onClick={() => rereadFile({ ...choices, sample })}>
           {describeSample(sample)}
         </Button>
       ))}
@@ -70,8 +70,12 @@ function SampleOffer({ file, loading }: { readonly file: TextFile; readonly load
   );
 }
 
-export function TextEmbedderFields({ file, loading, failure }: FieldsProps & { readonly file: TextFile }): ReactNode {
-  const { usesModel, setUsesModel } = loading;
+export function TextEmbedderFields({
+  file,
+  fileImport,
+  failure,
+}: FieldsProps & { readonly file: TextFile }): ReactNode {
+  const { usesModel, setUsesModel } = fileImport;
   return (
     <div className="rows">
       <div className="row wrap gap-3">
@@ -85,9 +89,9 @@ export function TextEmbedderFields({ file, loading, failure }: FieldsProps & { r
       </div>
       <p className="note breaks" aria-live="polite">
         {usesModel ? "" : "The lexical embedder needs no download, but it matches words, not meaning. "}
-        <ModelNote isWanted={usesModel} failure={failure} />
+        <ModelNote isRequired={usesModel} failure={failure} />
       </p>
-      <SampleOffer file={file} loading={loading} />
+      <SampleOffer file={file} fileImport={fileImport} />
     </div>
   );
 }
@@ -104,13 +108,13 @@ interface QueryEmbedderProps extends FieldsProps {
   readonly recognition: Recognition | undefined;
 }
 
-export function QueryEmbedderFields({ table, recognition, loading, failure }: QueryEmbedderProps): ReactNode {
+export function QueryEmbedderFields({ table, recognition, fileImport, failure }: QueryEmbedderProps): ReactNode {
   const { dimension, queryEmbedder } = table.data;
   if (queryEmbedder !== undefined)
     return (
       <p className="note">
         These vectors were made by {EMBEDDERS[queryEmbedder].label}, which also embeds typed queries.{" "}
-        {queryEmbedder === "minilm" ? <ModelNote isWanted /> : null}
+        {queryEmbedder === "minilm" ? <ModelNote isRequired /> : null}
       </p>
     );
   if (dimension !== EMBEDDERS.minilm.dimension)
@@ -128,18 +132,18 @@ export function QueryEmbedderFields({ table, recognition, loading, failure }: Qu
           : describeRecognition(recognition)}
       </p>
       {canCheck ? (
-        <Button className="at-start" onClick={() => loading.recognize(table)}>
+        <Button className="at-start" onClick={() => fileImport.recognize(table)}>
           Check with the model
         </Button>
       ) : (
         <SwitchField
           label={`Embed typed queries with ${MODEL}`}
-          on={loading.usesModel}
-          onChange={loading.setUsesModel}
+          isOn={fileImport.usesModel}
+          onChange={fileImport.setUsesModel}
         />
       )}
       <p className="note breaks">
-        <ModelNote isWanted failure={failure} />
+        <ModelNote isRequired failure={failure} />
       </p>
     </div>
   );

@@ -9,7 +9,7 @@ import { formatFileSize } from "../../../../data/formats/fileSize.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../../../../data/readers/vectorTable.ts";
 import { describeParsingChange } from "../../../../data/scenarios/requiredDataFile.ts";
 import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
-import { describeCutTexts, type EmbeddedFile } from "../../../../data/texts/textFile.ts";
+import { describeTruncatedTexts, type EmbeddedFile } from "../../../../data/texts/textFile.ts";
 import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
@@ -35,13 +35,13 @@ import { withVectors } from "./vectorsInUse.ts";
 const PRIVACY_NOTE =
   "Your file is never uploaded. It is read in this browser, which keeps the last two files so that they survive a reload.";
 
-function describeMissingFile({ by, data }: RequiredVectors): string {
+function describeMissingFile({ sourceName, data }: RequiredVectors): string {
   const size = data.bytes === undefined ? "" : ` (${formatFileSize(data.bytes)})`;
   const model =
     data.embedder === "minilm"
       ? ` The page then loads ${EMBEDDERS.minilm.label} to embed the texts. A copy from “Save with vectors” needs no model.`
       : "";
-  return `${by} was made with ${data.file}${size}. Open that file to continue.${model}`;
+  return `${sourceName} was made with ${data.file}${size}. Open that file to continue.${model}`;
 }
 
 function AddressForm({ onAddress }: { readonly onAddress: (address: string) => void }) {
@@ -68,11 +68,11 @@ function AddressForm({ onAddress }: { readonly onAddress: (address: string) => v
 }
 
 interface ChooseFileStepProps {
-  readonly loading: FileImport;
+  readonly fileImport: FileImport;
   readonly phase: Extract<ImportPhase, { kind: "choose" }>;
 }
 
-function ChooseFileStep({ loading, phase: { problem, remedies = [] } }: ChooseFileStepProps) {
+function ChooseFileStep({ fileImport, phase: { problem, remedies = [] } }: ChooseFileStepProps) {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (problem !== undefined) input.current?.focus();
@@ -83,7 +83,7 @@ function ChooseFileStep({ loading, phase: { problem, remedies = [] } }: ChooseFi
       {remedies.length === 0 ? null : (
         <div className="line wrap last">
           {remedies.map(({ label, choices }) => (
-            <Button key={label} onClick={() => loading.readAgain(choices)}>
+            <Button key={label} onClick={() => fileImport.rereadFile(choices)}>
               {label}
             </Button>
           ))}
@@ -91,11 +91,11 @@ function ChooseFileStep({ loading, phase: { problem, remedies = [] } }: ChooseFi
       )}
       <FileButton
         label={problem === undefined ? "Choose a file…" : "Choose another file…"}
-        isMain
+        isPrimary
         ref={input}
-        onFile={loading.openFile}
+        onFile={fileImport.openFile}
       />
-      <AddressForm onAddress={loading.openAddress} />
+      <AddressForm onAddress={fileImport.openAddress} />
       <p className="note">
         Supports plain text with one item on each line, delimited text, JSON, SQL dumps, NumPy, Parquet, Arrow, .fvecs
         and .fbin, optionally gzipped. The limit is {formatCount(MAX_ROWS)} rows of 384 dimensions, or fewer rows of up
@@ -116,21 +116,21 @@ function withExpectedDigest(table: LoadedTable, { digest }: RequiredDataset): Lo
 function resumeRun(services: AppServices, required: RequiredVectors, table: LoadedTable): void {
   const checked = withExpectedDigest(table, required.data);
   void notifyOnError(services, async () => {
-    await withVectors(services, checked, () => required.goOn(checked.data));
+    await withVectors(services, checked, () => required.resume(checked.data));
     const note = describeParsingChange(required.data, table.data);
     if (note !== undefined) services.store.getState().notify(note);
   });
   void storeVectors(checked);
 }
 
-function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFile, replicaCount: number): void {
+function startImportedRun(services: AppServices, { table, truncatedCount }: EmbeddedFile, replicaCount: number): void {
   const state = services.store.getState();
   const config = configForNewRun(state);
   if (config === undefined) return;
   const { data } = table;
   const run = state.sharded === undefined ? "a run" : "an unsharded run";
   const notice = `Started ${run} with ${data.file}. Your previous run is kept.`;
-  const truncation = describeCutTexts(cutCount);
+  const truncation = describeTruncatedTexts(truncatedCount);
   const inputs = createPatchedRun(withTrafficFor(config, data), { dataset: data, replicaCount });
   void notifyOnError(services, () =>
     withVectors(services, table, async () => {
@@ -163,7 +163,7 @@ interface ImportDialogProps {
 export default function ImportDialog({ request }: ImportDialogProps) {
   const services = useServices();
   const close = useCloseDialog();
-  const required = request?.wanted;
+  const required = request?.required;
   const fileImport = useFileImport(request, (table) => {
     close();
     if (required !== undefined) resumeRun(services, required, table);
@@ -185,7 +185,7 @@ export default function ImportDialog({ request }: ImportDialogProps) {
       }
       wide
     >
-      {phase?.kind === "choose" ? <ChooseFileStep loading={fileImport} phase={phase} /> : null}
+      {phase?.kind === "choose" ? <ChooseFileStep fileImport={fileImport} phase={phase} /> : null}
       {task === undefined ? null : <ImportProgress task={task} onCancel={fileImport.cancel} />}
       {phase?.kind === "columns" ? (
         <ColumnForm
@@ -194,12 +194,12 @@ export default function ImportDialog({ request }: ImportDialogProps) {
           columns={phase.columns}
           choices={choices}
           backLabel="Change file"
-          onRead={fileImport.readAgain}
+          onRead={fileImport.rereadFile}
           onBack={fileImport.changeFile}
         />
       ) : null}
       {phase?.kind === "preview" ? (
-        <Preview phase={phase} loading={fileImport} stays={PRIVACY_NOTE} onStart={start} />
+        <Preview phase={phase} fileImport={fileImport} storageNote={PRIVACY_NOTE} onStart={start} />
       ) : null}
     </DialogFrame>
   );

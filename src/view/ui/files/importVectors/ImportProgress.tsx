@@ -14,7 +14,7 @@ interface ImportProgressProps {
 }
 
 export function ImportProgress({ task, onCancel }: ImportProgressProps): ReactNode {
-  const { verb, name, share, secondsLeft } = task;
+  const { verb, name, fraction, secondsLeft } = task;
   const cancel = useRef<HTMLButtonElement>(null);
   useEffect(() => cancel.current?.focus(), []);
   return (
@@ -23,9 +23,9 @@ export function ImportProgress({ task, onCancel }: ImportProgressProps): ReactNo
       <p role="status">
         {verb} {name}…
       </p>
-      <progress className="wide" max={1} value={share} aria-label={`Progress ${verb.toLowerCase()} ${name}`} />
+      <progress className="wide" max={1} value={fraction} aria-label={`Progress ${verb.toLowerCase()} ${name}`} />
       <p className="digits">
-        {share === undefined ? "\u00a0" : `${Math.floor(share * 100)}%`}
+        {fraction === undefined ? "\u00a0" : `${Math.floor(fraction * 100)}%`}
         {secondsLeft === undefined ? "" : `, about ${formatTimeLeft(secondsLeft)} left`}
       </p>
       <Button className="at-start" ref={cancel} onClick={onCancel}>

@@ -40,12 +40,12 @@ interface FileSummaryProps {
   /** Undefined for texts. */
   readonly norms: Float64Array | undefined;
   /** True if the run can be searched by text. */
-  readonly isTyped: boolean;
+  readonly isSearchableByText: boolean;
   readonly replicas: number;
   readonly index: SearchIndexConfig | undefined;
 }
 
-function FileSummary({ rows, dimension, norms, isTyped, replicas, index }: FileSummaryProps) {
+function FileSummary({ rows, dimension, norms, isSearchableByText, replicas, index }: FileSummaryProps) {
   const initial = initialRowCount(rows);
   const laterRows = rows - initial;
   const writes = [
@@ -56,7 +56,7 @@ function FileSummary({ rows, dimension, norms, isTyped, replicas, index }: FileS
     ["Rows", formatCount(rows)],
     ["Dimensions", formatCount(dimension)],
     ...(norms === undefined ? [] : [["Norm (min / median / max)", formatNorms(norms)] as const]),
-    ...(isTyped ? [["Other traffic", "off, so that only you change the rows"] as const] : writes),
+    ...(isSearchableByText ? [["Other traffic", "off, so that only you change the rows"] as const] : writes),
     [
       `Memory with ${plural(replicas, "replica")}`,
       `about ${formatFileSize(estimateMemoryBytes(rows, dimension, replicas, index))}, briefly twice that`,
@@ -82,8 +82,8 @@ function formatVectorStart({ data, vectors }: LoadedTable, norm: number, row: nu
   return `${numbers.join("  ")}${dimension > PREVIEW_DIMENSIONS ? " …" : ""}`;
 }
 
-function FirstRows({ read }: { readonly read: ParsedFile }) {
-  const { ids, texts } = "table" in read ? read.table : read.textFile;
+function FirstRows({ parsedFile }: { readonly parsedFile: ParsedFile }) {
+  const { ids, texts } = "table" in parsedFile ? parsedFile.table : parsedFile.textFile;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
     <section className="scrolls fixed" aria-label="First rows" tabIndex={0}>
@@ -92,12 +92,12 @@ function FirstRows({ read }: { readonly read: ParsedFile }) {
         <thead>
           <tr>
             <th scope="col">Id</th>
-            <th scope="col">{"table" in read ? "Text" : "Text to embed"}</th>
-            {"table" in read ? <th scope="col">Vector</th> : null}
+            <th scope="col">{"table" in parsedFile ? "Text" : "Text to embed"}</th>
+            {"table" in parsedFile ? <th scope="col">Vector</th> : null}
           </tr>
         </thead>
         <tbody>
-          {ids.slice(0, "table" in read ? PREVIEW_ROWS : PREVIEW_TEXTS).map((id, row) => (
+          {ids.slice(0, "table" in parsedFile ? PREVIEW_ROWS : PREVIEW_TEXTS).map((id, row) => (
             <tr key={id}>
               <th scope="row" className="mono plain unbroken">
                 {id}
@@ -109,8 +109,8 @@ function FirstRows({ read }: { readonly read: ParsedFile }) {
                   <p className="two-lines">{joinLines(texts[row] ?? "")}</p>
                 )}
               </td>
-              {"table" in read ? (
-                <td className="digits">{formatVectorStart(read.table, read.norms[row] ?? 1, row)}</td>
+              {"table" in parsedFile ? (
+                <td className="digits">{formatVectorStart(parsedFile.table, parsedFile.norms[row] ?? 1, row)}</td>
               ) : null}
             </tr>
           ))}
@@ -126,18 +126,23 @@ function withModelQueries(table: LoadedTable): LoadedTable {
 
 interface PreviewProps {
   readonly phase: Extract<ImportPhase, { kind: "preview" }>;
-  readonly loading: FileImport;
-  readonly stays: string;
+  readonly fileImport: FileImport;
+  readonly storageNote: string;
   readonly onStart: (embeddedFile: EmbeddedFile, replicaCount: number) => void;
 }
 
-export function Preview({ phase: { read, problem, recognition }, loading, stays, onStart }: PreviewProps) {
-  const hasVectors = "table" in read;
-  const embedder = loading.usesModel ? "minilm" : "lexical";
-  const { taken, columns = [], notes = [] } = hasVectors ? read : read.textFile;
+export function Preview({
+  phase: { parsedFile, problem, recognition },
+  fileImport,
+  storageNote,
+  onStart,
+}: PreviewProps) {
+  const hasVectors = "table" in parsedFile;
+  const embedder = fileImport.usesModel ? "minilm" : "lexical";
+  const { columnSummary, columns = [], notes = [] } = hasVectors ? parsedFile : parsedFile.textFile;
   const { file, bytes, rows, dimension, textColumn } = hasVectors
-    ? read.table.data
-    : { ...read.textFile.source, rows: read.textFile.ids.length, dimension: EMBEDDERS[embedder].dimension };
+    ? parsedFile.table.data
+    : { ...parsedFile.textFile.source, rows: parsedFile.textFile.ids.length, dimension: EMBEDDERS[embedder].dimension };
   const configuredCount = useView(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
   const index = useView(({ config }) => config?.cluster.searchIndex);
   const [keepsAllReplicas, setKeepsAllReplicas] = useState(false);
@@ -150,11 +155,14 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
   }, [showsColumns]);
   const start = (): void => {
     if (hasVectors)
-      onStart({ table: loading.usesModel ? withModelQueries(read.table) : read.table, cutCount: 0 }, replicas);
-    else loading.embed(read.textFile, embedder, (embeddedFile) => onStart(embeddedFile, replicas));
+      onStart(
+        { table: fileImport.usesModel ? withModelQueries(parsedFile.table) : parsedFile.table, truncatedCount: 0 },
+        replicas,
+      );
+    else fileImport.embed(parsedFile.textFile, embedder, (embeddedFile) => onStart(embeddedFile, replicas));
   };
   if (showsColumns) {
-    const { choices, readAgain } = loading;
+    const { choices, rereadFile } = fileImport;
     const goBack = () => setShowsColumns(false);
     return (
       <ColumnForm
@@ -163,7 +171,7 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
         columns={columns}
         choices={{ ...choices, textColumn, content: hasVectors ? "vectors" : "texts" }}
         backLabel="Back"
-        onRead={readAgain}
+        onRead={rereadFile}
         onBack={goBack}
       />
     );
@@ -176,13 +184,13 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
       <FileSummary
         rows={rows}
         dimension={dimension}
-        norms={hasVectors ? read.norms : undefined}
-        isTyped={!hasVectors || loading.usesModel || read.table.data.queryEmbedder !== undefined}
+        norms={hasVectors ? parsedFile.norms : undefined}
+        isSearchableByText={!hasVectors || fileImport.usesModel || parsedFile.table.data.queryEmbedder !== undefined}
         replicas={replicas}
         index={index}
       />
-      {taken === undefined ? null : <p>{taken}</p>}
-      {hasVectors && read.doubt !== undefined ? <p className="strong">{read.doubt.message}</p> : null}
+      {columnSummary === undefined ? null : <p>{columnSummary}</p>}
+      {hasVectors && parsedFile.doubt !== undefined ? <p className="strong">{parsedFile.doubt.message}</p> : null}
       {notes.length === 0 ? null : (
         <ul className="pad-x-4 rows gap-1" aria-label="Assumptions and skipped data">
           {notes.map((note) => (
@@ -190,11 +198,11 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
           ))}
         </ul>
       )}
-      <FirstRows read={read} />
+      <FirstRows parsedFile={parsedFile} />
       {isLarge ? (
         <SwitchField
           label={`Keep all ${configuredCount} replicas: about ${formatFileSize(estimateMemoryBytes(rows, dimension, configuredCount, index))}`}
-          on={keepsAllReplicas}
+          isOn={keepsAllReplicas}
           onChange={setKeepsAllReplicas}
         />
       ) : null}
@@ -205,15 +213,20 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
         </p>
       ) : null}
       {hasVectors ? (
-        <QueryEmbedderFields table={read.table} recognition={recognition} loading={loading} failure={problem} />
+        <QueryEmbedderFields
+          table={parsedFile.table}
+          recognition={recognition}
+          fileImport={fileImport}
+          failure={problem}
+        />
       ) : (
-        <TextEmbedderFields file={read.textFile} loading={loading} failure={problem} />
+        <TextEmbedderFields file={parsedFile.textFile} fileImport={fileImport} failure={problem} />
       )}
       {problem === undefined ? null : <FieldError id="import-problem">{problem}</FieldError>}
-      <p className="note">{stays}</p>
+      <p className="note">{storageNote}</p>
       <div className="line wrap last">
-        {loading.hasFile ? <Button onClick={() => setShowsColumns(true)}>Choose columns…</Button> : null}
-        <Button onClick={loading.changeFile}>Change file</Button>
+        {fileImport.hasFile ? <Button onClick={() => setShowsColumns(true)}>Choose columns…</Button> : null}
+        <Button onClick={fileImport.changeFile}>Change file</Button>
         <Button
           kind="main"
           ref={button}

@@ -12,9 +12,9 @@ interface RowFinderProps {
   readonly data: ImportedDataset;
   readonly label: string;
   /** True to offer rows before anything was typed. */
-  readonly showsFirst: boolean;
+  readonly showsInitialRows: boolean;
   /** A counter of focus requests. The field takes focus whenever it changes. */
-  readonly wanted?: number;
+  readonly focusRequests?: number;
   readonly onChoose: (row: DatasetItem) => void;
 }
 
@@ -29,18 +29,18 @@ function moveInRows(event: KeyboardEvent<HTMLElement>): void {
 }
 
 /** Enter selects the best match. */
-export function RowFinder({ data, label, showsFirst, wanted = 0, onChoose }: RowFinderProps) {
+export function RowFinder({ data, label, showsInitialRows, focusRequests = 0, onChoose }: RowFinderProps) {
   const id = useId();
   const [text, setText] = useState("");
   const query = useDeferredValue(text);
-  const shouldSearch = showsFirst || query.trim() !== "";
+  const shouldSearch = showsInitialRows || query.trim() !== "";
   const matches = useMemo(
     () =>
       shouldSearch && isDatasetInMemory(data) ? findRows(getLoadedDataset(data), query, MAX_SUGGESTIONS) : undefined,
     [data, query, shouldSearch],
   );
   const field = useRef<HTMLInputElement>(null);
-  const holder = useSearchFocus<HTMLDivElement>(wanted, (buffered) => setText(buffered.text));
+  const holder = useSearchFocus<HTMLDivElement>(focusRequests, (buffered) => setText(buffered.text));
   const choose = (row: DatasetItem, viaKeyboard: boolean) => {
     setText("");
     // After a key press the field gets the focus, because the list may disappear. After a click it does not, because it
@@ -75,18 +75,18 @@ export function RowFinder({ data, label, showsFirst, wanted = 0, onChoose }: Row
           chooseLikeliest();
         }}
       />
-      {matches === undefined ? null : <Suggestions found={matches} onChoose={choose} />}
+      {matches === undefined ? null : <Suggestions matches={matches} onChoose={choose} />}
     </div>
   );
 }
 
 interface SuggestionsProps {
-  readonly found: FoundRows;
+  readonly matches: FoundRows;
   readonly onChoose: (row: DatasetItem, viaKeyboard: boolean) => void;
 }
 
-function Suggestions({ found, onChoose }: SuggestionsProps) {
-  const { rows, hasMore } = found;
+function Suggestions({ matches, onChoose }: SuggestionsProps) {
+  const { rows, hasMore } = matches;
   return (
     <>
       <ul className="rows gap-0 one-column" aria-label="Matching items">

@@ -9,12 +9,12 @@ import { RowFinder } from "./RowFinder.tsx";
 
 interface SearchByItemProps {
   readonly data: ImportedDataset;
-  readonly wanted: number;
+  readonly focusRequests: number;
   /** Leaves out the introduction and the first rows, which otherwise show until there is a query. */
   readonly isCompact: boolean;
 }
 
-export default function SearchByItem({ data, wanted, isCompact }: SearchByItemProps) {
+export default function SearchByItem({ data, focusRequests, isCompact }: SearchByItemProps) {
   const services = useServices();
   const isBare = useView(({ query }) => query.vector !== undefined) || isCompact;
   const hasTextField = findTextEmbedder(data) !== undefined;
@@ -26,7 +26,13 @@ export default function SearchByItem({ data, wanted, isCompact }: SearchByItemPr
   };
   return (
     <div className="rows">
-      <RowFinder data={data} label="Search by item" showsFirst={!isBare} wanted={wanted} onChoose={choose} />
+      <RowFinder
+        data={data}
+        label="Search by item"
+        showsInitialRows={!isBare}
+        focusRequests={focusRequests}
+        onChoose={choose}
+      />
       {problem === undefined || hasTextField ? null : <FieldError>{problem}</FieldError>}
       {isBare ? null : (
         <>

@@ -1,7 +1,7 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
 
 import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import { choicesIn } from "../../../../data/importing/fileChoices.ts";
+import { pickFileChoices } from "../../../../data/importing/fileChoices.ts";
 import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
 import type { RequiredVectors } from "../../../store/layout/dialogs.ts";
@@ -47,7 +47,7 @@ export async function openWithVectors(services: AppServices, required: RequiredV
   const { digest } = required.data;
   const table = digest === undefined ? undefined : await inStorage((storage) => storage.get(digest));
   if (table === undefined) {
-    services.store.getState().openDialog({ kind: "load", request: { wanted: required } });
+    services.store.getState().openDialog({ kind: "load", request: { required } });
     return false;
   }
   // The run decides whether these vectors have an embedder, because that changes which rows it starts with.
@@ -56,7 +56,7 @@ export async function openWithVectors(services: AppServices, required: RequiredV
   const data =
     embedderName === (embedder ?? queryEmbedder)
       ? table.data
-      : { ...baseData, ...choicesIn({ queryEmbedder: embedderName }) };
-  await withVectors(services, table, () => required.goOn(data));
+      : { ...baseData, ...pickFileChoices({ queryEmbedder: embedderName }) };
+  await withVectors(services, table, () => required.resume(data));
   return true;
 }

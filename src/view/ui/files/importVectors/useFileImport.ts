@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
 import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import { choicesIn } from "../../../../data/importing/fileChoices.ts";
+import { pickFileChoices } from "../../../../data/importing/fileChoices.ts";
 import type { DataFileOptions, ImportResult } from "../../../../data/importing/fileReading.ts";
 import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
@@ -23,7 +23,7 @@ export type ImportPhase =
   | { readonly kind: "columns"; readonly file: string; readonly problem: string; readonly columns: readonly string[] }
   | {
       readonly kind: "preview";
-      readonly read: ParsedFile;
+      readonly parsedFile: ParsedFile;
       readonly problem?: string | undefined;
       readonly recognition?: Recognition;
     };
@@ -32,7 +32,7 @@ export type ImportPhase =
 export interface ImportTask {
   readonly verb: "Reading" | "Loading" | "Embedding";
   readonly name: string;
-  readonly share?: number;
+  readonly fraction?: number;
   readonly secondsLeft?: number | undefined;
 }
 
@@ -48,7 +48,7 @@ export interface FileImport {
   readonly openFile: (file: File) => void;
   readonly openAddress: (address: string) => void;
   /** Reads the same file again with other choices. */
-  readonly readAgain: (choices: DataFileOptions) => void;
+  readonly rereadFile: (choices: DataFileOptions) => void;
   readonly recognize: (table: LoadedTable) => void;
   readonly embed: (file: TextFile, embedder: EmbedderName, onDone: (embeddedFile: EmbeddedFile) => void) => void;
   /** Ends the task, which returns to the phase. */
@@ -65,10 +65,10 @@ export function useFileImport(
   onFound: (table: LoadedTable) => void,
 ): FileImport {
   const { readFileInWorker, embeddingService } = useServices();
-  const requiredDataset = request?.wanted?.data;
+  const requiredDataset = request?.required?.data;
   const [phase, setPhase] = useState<ImportPhase>(() =>
     request?.textsOf
-      ? { kind: "preview", read: { ok: true, textFile: toTextFile(copyOfTable(request.textsOf)) } }
+      ? { kind: "preview", parsedFile: { ok: true, textFile: toTextFile(copyOfTable(request.textsOf)) } }
       : { kind: "choose" },
   );
   const [task, setTask] = useState<ImportTask>();
@@ -155,7 +155,7 @@ export function useFileImport(
       const { message, wantsEncoding = false, columns = wantsEncoding ? [] : undefined } = result.problem;
       if (columns !== undefined) setPhase({ kind: "columns", file, problem: message, columns });
       else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, options) });
-    } else if (requiredDataset === undefined) setPhase({ kind: "preview", read: result });
+    } else if (requiredDataset === undefined) setPhase({ kind: "preview", parsedFile: result });
     else if ("table" in result) checkRequiredTable(result);
     else if (requiredDataset.embedder === undefined)
       setPhase({ kind: "choose", problem: `${file} has texts, but this run names no embedder.` });
@@ -172,12 +172,12 @@ export function useFileImport(
     setEmbedsQueries(false);
     setPhase({ kind: "choose" });
     const digest = requiredDataset?.digest;
-    const readOptions = digest === undefined ? options : { ...options, wanted: digest };
+    const readOptions = digest === undefined ? options : { ...options, expectedDigest: digest };
     void runTask(
       { verb: "Reading", name },
       (report, signal) => {
         const fileReading = readFileInWorker(file, name, readOptions, (progress) =>
-          report({ verb: "Reading", name, share: progress }),
+          report({ verb: "Reading", name, fraction: progress }),
         );
         signal.addEventListener("abort", fileReading.cancel);
         return fileReading.result;
@@ -190,7 +190,7 @@ export function useFileImport(
   const initialOptions: DataFileOptions =
     requiredDataset === undefined
       ? {}
-      : { ...choicesIn(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
+      : { ...pickFileChoices(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
 
   const openFile = (file: File): void => readFile({ file, name: file.name }, initialOptions);
 
@@ -212,7 +212,7 @@ export function useFileImport(
     return cancel;
   }, [from]);
 
-  const hasVectors = phase.kind === "preview" && "table" in phase.read;
+  const hasVectors = phase.kind === "preview" && "table" in phase.parsedFile;
   return {
     phase,
     task,
@@ -225,7 +225,7 @@ export function useFileImport(
     },
     openFile,
     openAddress,
-    readAgain: (options) => {
+    rereadFile: (options) => {
       if (source.current !== undefined) readFile(source.current, options);
     },
     recognize,

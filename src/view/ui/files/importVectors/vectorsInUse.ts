@@ -11,8 +11,8 @@ export const UNLOAD_DELAY_MS = 5_000;
 
 interface VectorsInUse {
   /** Datasets for runs that are being opened. */
-  readonly opening: Set<DatasetName>;
-  readonly lookAgain: () => void;
+  readonly openingDatasets: Set<DatasetName>;
+  readonly scheduleUnload: () => void;
 }
 
 const usageByServices = new WeakMap<AppServices, VectorsInUse>();
@@ -49,20 +49,20 @@ function trackUsage(services: AppServices): VectorsInUse {
       current.redoRuns === previous.redoRuns;
     if (!isSame) scheduleUnload();
   });
-  const usage = { opening: openingDatasets, lookAgain: scheduleUnload };
+  const usage = { openingDatasets, scheduleUnload };
   usageByServices.set(services, usage);
   return usage;
 }
 
 /** Keeps loaded vectors in memory while `open` opens a run with them, and then as long as some run needs them. */
 export async function withVectors(services: AppServices, table: LoadedTable, open: () => Promise<void>): Promise<void> {
-  const { opening, lookAgain: scheduleUnload } = usageByServices.get(services) ?? trackUsage(services);
+  const { openingDatasets, scheduleUnload } = usageByServices.get(services) ?? trackUsage(services);
   registerLoadedTable(table);
-  opening.add(table.data);
+  openingDatasets.add(table.data);
   try {
     await open();
   } finally {
-    opening.delete(table.data);
+    openingDatasets.delete(table.data);
     scheduleUnload();
   }
 }

@@ -22,8 +22,8 @@ import { createLoadedPuzzle } from "./loadedPuzzle.ts";
 export const MAX_SCENARIO_BYTES = 4_000_000;
 
 /** Running the resulting file on the command line gives the same run hash. */
-export function runToScenarioText({ inputs, place, speed }: RunContent, title: string): string {
-  return `${JSON.stringify(runToScenario(inputs, { title, ...place, speed }), undefined, 2)}\n`;
+export function runToScenarioText({ inputs, moment, speed }: RunContent, title: string): string {
+  return `${JSON.stringify(runToScenario(inputs, { title, ...moment, speed }), undefined, 2)}\n`;
 }
 
 /** Returns a name with the seed and time, such as `replicascope-47-at-12.300s.json`. */
@@ -46,7 +46,7 @@ interface FileRun extends LoadedScenario {
 /** The reason why a file cannot be opened as a run, or the vectors that it needs first. */
 interface LoadFailure {
   readonly problem: string;
-  readonly wanted?: RequiredDataset;
+  readonly requiredDataset?: RequiredDataset;
 }
 
 function applyOverrides(file: ScenarioFile, { seed, data }: ScenarioOverrides): ScenarioFile {
@@ -83,8 +83,10 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
   const inputsResult = scenarioToInputs(file);
   if (!compiled.ok || !inputsResult.ok) {
     if (compiled.ok) return { problem: `“${name}” cannot be opened.` };
-    const { problem, wanted } = compiled;
-    return wanted === undefined ? { problem: `“${name}” cannot be opened: ${problem}` } : { problem, wanted };
+    const { problem, missingDataset: wanted } = compiled;
+    return wanted === undefined
+      ? { problem: `“${name}” cannot be opened: ${problem}` }
+      : { problem, requiredDataset: wanted };
   }
   const limitProblem = checkDisplayLimits(inputsResult.value);
   if (limitProblem !== undefined) return { problem: `“${name}” cannot be opened: ${limitProblem}` };

@@ -6,7 +6,7 @@ import { whyActionUnavailable } from "./performAction.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
-  const blockedReason = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
+  const blockedReason = action.blockedReason?.(state) ?? whyActionUnavailable(action, state);
   if (blockedReason !== undefined) return blockedReason;
   if (showsSlides(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
   if (action.isAllowed(state)) return undefined;

@@ -10,7 +10,7 @@ export const hasConfig = ({ config }: ViewState) => config !== undefined;
 export const hasRun = (state: ViewState) => hasConfig(state) && state.failure === undefined;
 
 export function isAnyMachineUp({ sharded }: ViewState): boolean {
-  return sharded?.shards.some(({ copies }) => copies.some(({ alive }) => alive)) === true;
+  return sharded?.shards.some(({ replicas }) => replicas.some(({ alive }) => alive)) === true;
 }
 
 export function opensDialog(dialog: OpenDialog): Pick<ActionRecord, "feature" | "perform"> {

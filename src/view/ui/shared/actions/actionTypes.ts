@@ -91,13 +91,13 @@ export interface ActionRecord {
   /** In a cluster without this feature, the action's controls are disabled and give the feature table's reason. */
   readonly feature?: Feature | undefined;
   /** Any other reason why the action has no meaning in what the page shows. It has the same effect as `feature`. */
-  readonly whyUnavailable?: (state: ViewState) => string | undefined;
+  readonly unavailableReason?: (state: ViewState) => string | undefined;
   /** False while there is nothing to act on. The action's controls are then disabled, and its key does nothing. */
   readonly isAllowed: (state: ViewState) => boolean;
   /** Explains why `isAllowed` is false during a healthy run. */
   readonly notAllowedReason?: string;
   /** Says why a puzzle or a lesson blocks the action. Trying the action shows the reason in a notice. */
-  readonly whyBlocked?: (state: ViewState) => string | undefined;
+  readonly blockedReason?: (state: ViewState) => string | undefined;
   /** Whether the list of shortcuts shows the key now. Defaults to true. */
   readonly isKeyListed?: (state: ViewState) => boolean;
   /** True if the action leaves a what-if preview open. */

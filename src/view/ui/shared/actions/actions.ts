@@ -1,6 +1,6 @@
 /** The registry of user actions, shared by the menus, the command palette and the keyboard shortcuts. */
 
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { VIEW_NAMES } from "../../../store/views.ts";
 import type { Action, ActionId, ActionRecord, RecordId } from "./actionTypes.ts";
 import { FAULT_ACTIONS } from "./faultActions.ts";
@@ -30,7 +30,7 @@ export const ACTIONS: readonly Action[] = [
 ];
 
 export function actionById(id: ActionId): Action {
-  return present(
+  return assertDefined(
     ACTIONS.find((action) => action.id === id),
     `the action ${id}`,
   );

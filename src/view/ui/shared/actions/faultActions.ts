@@ -57,7 +57,7 @@ export const FAULT_ACTIONS = {
     key: "h",
     group: "Faults",
     help: { description: "End every partition", synonyms: ["partition", "split", "cut", "reconnect"] },
-    isAllowed: (state) => hasRun(state) && state.cuts.length > 0,
+    isAllowed: (state) => hasRun(state) && state.disconnectedLinks.length > 0,
     notAllowedReason: "There is no partition.",
     whenPresenting: "keepsKey",
     keepsKeyWhenEmbedded: true,

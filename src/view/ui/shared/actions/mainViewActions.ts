@@ -23,17 +23,17 @@ const EXCEPTIONS: Readonly<Partial<Record<ViewName, Partial<ActionRecord>>>> = {
   spacetime: { keepsPreview: true },
   map: {
     // The shard map shows which items the last search missed, so it can give away an answer.
-    whyBlocked: (state) =>
+    blockedReason: (state) =>
       state.view !== "map" && isShardOverview(state) ? getCompareBlockedReason(state) : undefined,
   },
-  conflicts: { whyBlocked: getCompareBlockedReason },
+  conflicts: { blockedReason: getCompareBlockedReason },
   compare: {
     isAllowed: hasRun,
-    whyBlocked: (state) => pageBlockedReason(state, "That could give away the puzzle’s solution."),
+    blockedReason: (state) => pageBlockedReason(state, "That could give away the puzzle’s solution."),
     whenPresenting: "keepsKey",
   },
   drill: {
-    whyBlocked: (state) => pageBlockedReason(state, UNAVAILABLE.puzzle),
+    blockedReason: (state) => pageBlockedReason(state, UNAVAILABLE.puzzle),
     whenPresenting: "unavailable",
     perform: showDrill,
   },
@@ -48,7 +48,7 @@ export function getViewAction(name: ViewName): Action {
     group: "View",
     help: { description, synonyms: [...synonyms, "view"] },
     isAllowed: hasConfig,
-    whyUnavailable: (state) => whyViewUnavailable(state, view),
+    unavailableReason: (state) => whyViewUnavailable(state, view),
     keepsPage: true,
     perform: ({ store }) => {
       const state = store.getState();

@@ -21,8 +21,8 @@ export function getActionName(
 }
 
 /** Why the action cannot work in this cluster. Its controls are then disabled, and its shortcut shows the reason. */
-export function whyActionUnavailable({ feature, whyUnavailable }: Action, state: ViewState): string | undefined {
-  return selectUnsupportedReason(state, feature) ?? whyUnavailable?.(state);
+export function whyActionUnavailable({ feature, unavailableReason }: Action, state: ViewState): string | undefined {
+  return selectUnsupportedReason(state, feature) ?? unavailableReason?.(state);
 }
 
 /** True if Compare or the drill hides what the action acts on. */
@@ -37,13 +37,13 @@ export async function performAction(action: Action, services: AppServices): Prom
   // A preview is always paused, so the button says "Play" even if the real run was playing.
   const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;
   await afterPreview(services, async () =>
-    isPlay && getLatestState(services).playing ? undefined : performNow(action, services),
+    isPlay && getLatestState(services).isPlaying ? undefined : performNow(action, services),
   );
 }
 
 async function performNow(action: Action, services: AppServices): Promise<void> {
   const state = services.store.getState();
-  const reason = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
+  const reason = action.blockedReason?.(state) ?? whyActionUnavailable(action, state);
   if (reason !== undefined) return state.notify(reason);
   if (action.isAllowed(getLatestState(services))) await notifyOnError(services, () => action.perform(services));
 }

@@ -59,7 +59,7 @@ export const RUN_ACTIONS = {
       ignoresNumbers: true,
     },
     isAllowed: hasConfig,
-    whyBlocked: (state) => (isPuzzleOpen(state) ? UNAVAILABLE.puzzle : undefined),
+    blockedReason: (state) => (isPuzzleOpen(state) ? UNAVAILABLE.puzzle : undefined),
     ...opensDialog({ kind: "cluster" }),
   },
   databases: {
@@ -74,7 +74,7 @@ export const RUN_ACTIONS = {
     group: "Run",
     help: { description: "Compare clusters of different sizes", synonyms: ["scaling", "throughput"] },
     isAllowed: hasConfig,
-    whyBlocked: getCompareBlockedReason,
+    blockedReason: getCompareBlockedReason,
     ...opensDialog({ kind: "worth" }),
   },
   share: {
@@ -120,7 +120,7 @@ export const RUN_ACTIONS = {
     name: "Stop scripted events",
     group: "Run",
     help: { description: "Continue without the scenario’s script", synonyms: ["story"] },
-    isAllowed: (state) => hasRun(state) && state.travelled.scriptEnd !== undefined && !isPuzzleOpen(state),
+    isAllowed: (state) => hasRun(state) && state.extent.scriptEnd !== undefined && !isPuzzleOpen(state),
     notAllowedReason: "There is no script to stop.",
     perform: endScript,
   },

@@ -28,9 +28,9 @@ export const TIME_ACTIONS = {
     group: "Time",
     help: { description: "Start or stop simulated time", synonyms: ["resume"] },
     isAllowed: hasRun,
-    whyBlocked: getLessonPauseReason,
+    blockedReason: getLessonPauseReason,
     keepsKeyWhenEmbedded: true,
-    perform: (services) => (getLatestState(services).playing ? services.session.pause() : services.session.play()),
+    perform: (services) => (getLatestState(services).isPlaying ? services.session.pause() : services.session.play()),
   },
   step: {
     name: "Step forward",
@@ -38,7 +38,7 @@ export const TIME_ACTIONS = {
     group: "Time",
     help: { description: "Go to the next change, and say what happened", synonyms: ["next"] },
     isAllowed: hasRun,
-    whyBlocked: getLessonPauseReason,
+    blockedReason: getLessonPauseReason,
     perform: (services) => takeStep(services, "next"),
   },
   stepBack: {
@@ -54,7 +54,7 @@ export const TIME_ACTIONS = {
     group: "Time",
     help: { description: "Process the next event, even an invisible one", synonyms: [] },
     isAllowed: hasRun,
-    whyBlocked: getLessonPauseReason,
+    blockedReason: getLessonPauseReason,
     perform: ({ session }) => session.step(),
   },
   previousEvent: {
@@ -79,7 +79,7 @@ export const TIME_ACTIONS = {
     group: "Time",
     help: { description: "Skip to the next important moment", synonyms: ["forward"] },
     isAllowed: hasRun,
-    whyBlocked: getLessonPauseReason,
+    blockedReason: getLessonPauseReason,
     perform: seekToNextKeyEvent,
   },
   skipAhead: {
@@ -89,7 +89,7 @@ export const TIME_ACTIONS = {
     feature: "controller",
     isAllowed: (state) => hasRun(state) && findNextCountdown(state) !== undefined,
     notAllowedReason: "No countdown is running.",
-    whyBlocked: getLessonPauseReason,
+    blockedReason: getLessonPauseReason,
     perform: (services) => skipCountdown(services, findNextCountdown(getLatestState(services))),
   },
   jump: {
@@ -113,7 +113,7 @@ export const TIME_ACTIONS = {
     key: "e",
     group: "Time",
     help: { description: "Return to the latest point in the run", synonyms: ["live"] },
-    isAllowed: (state) => hasRun(state) && state.virtualNow < state.travelled.end,
+    isAllowed: (state) => hasRun(state) && state.virtualNow < state.extent.end,
     notAllowedReason: "You are already there.",
     perform: seekToLatest,
   },

@@ -1,10 +1,10 @@
 /** Buffers what the user types while the search field is still loading, so that the keys do not trigger shortcuts. */
 import type { ViewStore } from "../../../store/viewStore.ts";
 
-/** `isSent` is true once Enter has been pressed. */
+/** `isSubmitted` is true once Enter has been pressed. */
 export interface BufferedTyping {
   readonly text: string;
-  readonly isSent: boolean;
+  readonly isSubmitted: boolean;
 }
 
 /** Undefined while nothing is being buffered. */
@@ -12,7 +12,7 @@ let buffer: BufferedTyping | undefined;
 
 /** Starts buffering with `text` as the initial content. */
 export function startTypeAhead(text = ""): void {
-  buffer ??= { text, isSent: false };
+  buffer ??= { text, isSubmitted: false };
 }
 
 /** Stops buffering, and returns the text if there is any. */
@@ -22,10 +22,10 @@ export function takeBufferedTyping(): BufferedTyping | undefined {
   return buffered?.text === "" ? undefined : buffered;
 }
 
-function applyKey({ text, isSent }: BufferedTyping, key: string): BufferedTyping | undefined {
-  if (key === "Enter") return { text, isSent: true };
-  if (key === "Backspace") return { text: [...text].slice(0, -1).join(""), isSent };
-  return [...key].length === 1 ? { text: text + key, isSent: false } : undefined;
+function applyKey({ text, isSubmitted }: BufferedTyping, key: string): BufferedTyping | undefined {
+  if (key === "Enter") return { text, isSubmitted: true };
+  if (key === "Backspace") return { text: [...text].slice(0, -1).join(""), isSubmitted };
+  return [...key].length === 1 ? { text: text + key, isSubmitted: false } : undefined;
 }
 
 /** Consumes a key press if buffering is active. */

@@ -1,6 +1,6 @@
 /** The actions that change what the page shows. */
 
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { openSearch } from "../../../controllers/search/search.ts";
@@ -88,7 +88,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "Run the same search on every replica", synonyms: ["stale", "recall"] },
     isAllowed: hasRun,
-    whyUnavailable: (state) =>
+    unavailableReason: (state) =>
       isShardOverview(state) ? "Each shard has its own replicas. Open a shard to compare them." : undefined,
     perform: (services) => openSearch(services, "options"),
   },
@@ -99,17 +99,17 @@ export const VIEW_ACTIONS = {
     help: { description: "See which shards would stop", synonyms: ["what if", "blast radius"] },
     isAllowed: (state) => isShardOverview(state) && isAnyMachineUp(state),
     notAllowedReason: "This needs the shard overview and a running machine.",
-    whyBlocked: getCompareBlockedReason,
+    blockedReason: getCompareBlockedReason,
     whenPresenting: "keepsKey",
     isKeyListed: isShardOverview,
     perform: ({ store }) => {
       const { previewedChange, ...state } = store.getState();
-      const before = previewedChange?.what === "dies" ? previewedChange.machine : undefined;
+      const before = previewedChange?.kind === "dies" ? previewedChange.machine : undefined;
       // A machine that has died since it was marked counts as not marked, so another one is marked.
       const isOpen =
         state.sharded !== undefined && summarizeMachines(state.sharded).some(({ id, isUp }) => isUp && id === before);
       const machine = isOpen ? undefined : pickMachineToKill(state);
-      store.getState().previewChange(machine && { what: "dies", machine });
+      store.getState().previewChange(machine && { kind: "dies", machine });
     },
   },
   theme: {
@@ -243,7 +243,7 @@ export const VIEW_ACTIONS = {
 
 /** A number key selects the replica with that number or, in an opened shard, the replica on the machine with it. */
 function findNumberedReplica({ sharded, replicas }: ViewState, number: ReplicaId): ReplicaId | undefined {
-  const copies = sharded?.shards[sharded.shown]?.copies;
+  const copies = sharded?.shards[sharded.selectedShard]?.replicas;
   return replicas.find(({ replicaId }) => (copies ? copies[slotOf(replicaId)]?.machine : replicaId) === number)
     ?.replicaId;
 }
@@ -265,7 +265,7 @@ export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_INTERFACE_REPLIC
       document.querySelector<HTMLElement>(`.shards-machine[data-machine="${replicaId}"]`)?.focus();
       return;
     }
-    const target = present(findNumberedReplica(store.getState(), replicaId), "the replica");
+    const target = assertDefined(findNumberedReplica(store.getState(), replicaId), "the replica");
     store.getState().select({ kind: "replica", replicaId: target });
     // The replica gets the focus, so that Enter opens its menu.
     document.querySelector<HTMLElement>(`.stage-replica[data-replica="${target}"]`)?.focus({ preventScroll: true });

@@ -7,9 +7,9 @@ interface RetryOptions {
   /** Called after each failed attempt, so that the page can show it. */
   readonly onMissing?: (error: unknown) => void;
   /** Returns true while the result is still needed. */
-  readonly isWanted?: () => boolean;
+  readonly isStillNeeded?: () => boolean;
   /** The maximum number of attempts. */
-  readonly tries?: number;
+  readonly maxAttempts?: number;
 }
 
 function getBackoffMs(failed: number): number {
@@ -22,13 +22,17 @@ function getBackoffMs(failed: number): number {
  */
 export async function retryWithBackoff<T>(
   request: () => Promise<T>,
-  { onMissing = () => undefined, isWanted = () => true, tries = Number.POSITIVE_INFINITY }: RetryOptions = {},
+  {
+    onMissing = () => undefined,
+    isStillNeeded = () => true,
+    maxAttempts = Number.POSITIVE_INFINITY,
+  }: RetryOptions = {},
 ): Promise<T> {
   for (let failed = 1; ; failed += 1) {
     try {
       return await request();
     } catch (error) {
-      if (!isWanted() || failed >= tries) throw error;
+      if (!isStillNeeded() || failed >= maxAttempts) throw error;
       onMissing(error);
     }
     await new Promise((resolve) => setTimeout(resolve, getBackoffMs(failed)));

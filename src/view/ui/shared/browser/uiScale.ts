@@ -21,7 +21,7 @@ export function computeScaleFactors(size: number, width: number, height: number)
   const font = size / DEFAULT_FONT_SIZE_PX;
   const screen = computeScreenScale(width / font, height / font);
   const maxScale = Math.max(1, Math.min(width / MIN_VIEWPORT.width, height / MIN_VIEWPORT.height));
-  return { own: font, screen, pictures: Math.min(font * screen, maxScale) };
+  return { font, screen, pictures: Math.min(font * screen, maxScale) };
 }
 
 /** Keeps `--own`, `--screen` and `--pictures` up to date for `tokens.css`. */

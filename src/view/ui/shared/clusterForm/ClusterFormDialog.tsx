@@ -37,7 +37,7 @@ interface ClusterFormDialogProps {
   /** The drill takes larger clusters than the stage, and lets the user name them. */
   readonly purpose: Purpose;
   /** Fields that are already filled in when the form opens. */
-  readonly prefilled?: FieldTexts | undefined;
+  readonly initialTexts?: FieldTexts | undefined;
   /** The reason why shards and machines must stay as they are, if there is one. */
   readonly shardingLock?: string | undefined;
   readonly submitLabel: string;
@@ -47,10 +47,10 @@ interface ClusterFormDialogProps {
 }
 
 export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
-  const { title, description, purpose, prefilled = {}, shardingLock, submitLabel, onSubmit, onClose } = props;
+  const { title, description, purpose, initialTexts = {}, shardingLock, submitLabel, onSubmit, onClose } = props;
   const [initial] = useState(props.initial.setup);
   const [name, setName] = useState(props.initial.name);
-  const [draft, setDraft] = useState(() => ({ ...draftOfSetup(initial), typed: prefilled }));
+  const [draft, setDraft] = useState(() => ({ ...draftOfSetup(initial), editedTexts: initialTexts }));
   const resolved = useMemo(
     () => resolveDraft({ initial, purpose, shardingLock }, draft),
     [initial, purpose, shardingLock, draft],
@@ -58,7 +58,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
   // On the stage the form is the view state's dialog, which Back already closes.
   useOverlay(purpose === "drill" ? onClose : undefined);
   const detailsRef = useRef<HTMLDetailsElement>(null);
-  const { setup, dropped, warnings, problems } = resolved;
+  const { setup, droppedSettings, warnings, problems } = resolved;
   const onText = (field: DraftField, text: string): void => setDraft((previous) => withText(previous, field, text));
   const preset = presetOfSystem(draft.system);
   const moreFields = [...describeSettingFields("more", preset), ...describeGeneralFields(TIMING_FIELDS, preset)];
@@ -107,7 +107,9 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
         ) : null}
         <div className="cluster-form-buttons row wrap raised">
           <div className="small warning spreads" role="status">
-            {dropped.length === 0 ? null : <p>This change does not keep {formatList(dropped, "or")}.</p>}
+            {droppedSettings.length === 0 ? null : (
+              <p>This change does not keep {formatList(droppedSettings, "or")}.</p>
+            )}
             {warnings.map((warning) => (
               <p key={warning}>{warning}</p>
             ))}

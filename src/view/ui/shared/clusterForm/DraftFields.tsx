@@ -58,10 +58,10 @@ export function describeSettingFields(
   preset: Preset | undefined,
 ): readonly FieldDescription[] {
   const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === formSection));
-  return rows.map(({ name, about, format, choiceNotes = {} }) => ({
+  return rows.map(({ name, description, format, choiceNotes = {} }) => ({
     field: fieldOfSetting(name),
     label: name,
-    hint: about,
+    hint: description,
     choices: format.choices?.map((value) => ({
       value,
       label: value in choiceNotes ? `${value} (${choiceNotes[value]})` : value,

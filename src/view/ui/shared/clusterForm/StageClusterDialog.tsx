@@ -34,7 +34,7 @@ export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize
       description="Start a new run with this cluster. Undo brings the current run back."
       initial={{ name: "", setup: openCluster.setup }}
       purpose="stage"
-      prefilled={size && { shards: String(size.shards), machines: String(size.machines) }}
+      initialTexts={size && { shards: String(size.shards), machines: String(size.machines) }}
       shardingLock={shardingLock}
       submitLabel="Start"
       onSubmit={({ setup }) => {

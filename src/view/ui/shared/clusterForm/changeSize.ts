@@ -75,8 +75,8 @@ function followMachines(previous: ClusterSize, size: ClusterSize, limit: number)
 }
 
 /** The number of nodes that the user has typed, if it is valid. */
-function peekNodes({ typed }: ClusterDraft, purpose: Purpose): number | undefined {
-  const parsed = sizeFormat("machines", purpose).parse(typed.machines?.trim() ?? "");
+function peekNodes({ editedTexts }: ClusterDraft, purpose: Purpose): number | undefined {
+  const parsed = sizeFormat("machines", purpose).parse(editedTexts.machines?.trim() ?? "");
   return "value" in parsed ? parsed.value : undefined;
 }
 

@@ -53,7 +53,7 @@ export interface ClusterDraft {
   /** Applies only to a plain mode with a leader. */
   readonly failover: Failover;
   /** The fields that the user has edited. The others follow the initial cluster, the system and each other. */
-  readonly typed: FieldTexts;
+  readonly editedTexts: FieldTexts;
 }
 
 export function presetOfSystem(system: System): Preset | undefined {
@@ -71,7 +71,7 @@ export function draftOfSetup(setup: ClusterSetup): ClusterDraft {
   return {
     system,
     failover: isPlainMode(system) && hasController(config.cluster) ? "controller" : "election",
-    typed: {},
+    editedTexts: {},
   };
 }
 
@@ -85,5 +85,5 @@ export function withText(draft: ClusterDraft, field: DraftField, text: string): 
   const preset = presetOfSystem(draft.system);
   const name = Object.keys(preset?.selectedBy ?? {}).find((candidate) => fieldOfSetting(candidate) === field);
   if (preset && name) return { ...draft, system: selectVariant(preset, { ...preset.selectedBy, [name]: text }).name };
-  return { ...draft, typed: { ...draft.typed, [field]: text } };
+  return { ...draft, editedTexts: { ...draft.editedTexts, [field]: text } };
 }

@@ -13,12 +13,12 @@ import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../../drill/setupOfConfig.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { convertConfig } from "../../../../model/protocol/config/convertClusterType.ts";
-import { waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { usesWriteQuorum } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { supports } from "../../../../model/protocol/config/features.ts";
 import { checkHeartbeatInterval } from "../../../../model/protocol/config/timeouts.ts";
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { withoutOverloadOptions } from "../../../../model/protocol/overload/overload.ts";
-import { DEFAULT_SHARDS, PAGE_HEAL_DELAY } from "../../../../model/protocol/shards/shards.ts";
+import { BROWSER_HEAL_DELAY, DEFAULT_SHARDS } from "../../../../model/protocol/shards/shards.ts";
 import { readPlacement } from "./changePlacement.ts";
 import { followClients, readSearchTarget } from "./changeSearches.ts";
 import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
@@ -54,7 +54,7 @@ export interface ResolvedDraft {
   /** Undefined if there is a problem. */
   readonly setup?: ClusterSetup;
   /** The settings outside the form that the new cluster does not keep. */
-  readonly dropped: readonly string[];
+  readonly droppedSettings: readonly string[];
   /** Settings that are allowed but may have unwanted effects. */
   readonly warnings: readonly string[];
 }
@@ -69,7 +69,7 @@ function readQuorums(reader: FieldReader, draft: ClusterDraft, previous: RunConf
   const tooLargeText = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
   // While the replica count is wrong, it cannot limit W.
   const limit = reader.problems.replicas === undefined ? replicaCount : MAX_REPLICAS;
-  const writeQuorum = waitsForW(config.cluster)
+  const writeQuorum = usesWriteQuorum(config.cluster)
     ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(limit, tooLargeText))
     : follow("writeQuorum");
   const cluster = { ...config.cluster, writeQuorum, readQuorum: follow("readQuorum") };
@@ -81,7 +81,7 @@ function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpos
   const { shards, cluster } = config;
   const healAfter =
     isPlainMode(draft.system) && purpose === "stage"
-      ? PAGE_HEAL_DELAY
+      ? BROWSER_HEAL_DELAY
       : buildSystemDefaults(draft, cluster.replicaCount).shards?.healAfter;
   return { ...config, shards: shards && { ...shards, healAfter } };
 }
@@ -150,7 +150,7 @@ function listWarnings({ cluster, workload: { dataset } }: RunConfig, purpose: Pu
 }
 
 export function resolveDraft({ initial, purpose, shardingLock }: FormContext, draft: ClusterDraft): ResolvedDraft {
-  const reader = new FieldReader(draft.typed);
+  const reader = new FieldReader(draft.editedTexts);
   const previous = configOfSetup(initial);
   const first = draftOfSetup(initial);
   const oldSize = sizeOf(previous);
@@ -170,10 +170,10 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   if (shardingLock !== undefined && lockedField !== undefined) reader.refuse(lockedField, lockedField, shardingLock);
 
   const convertedConfig = changeSystem(previous, first, draft);
-  const { file: expandedFile, given } = expandSettings(scenarioOfSetup(initial));
+  const { file: expandedFile, explicitValues } = expandSettings(scenarioOfSetup(initial));
   const sizedConfig = changeSize(convertedConfig, size);
   const groups = readSettingFields(reader, preset, convertedConfig, sizedConfig, {
-    ...(keepsSettings && given),
+    ...(keepsSettings && explicitValues),
     ...preset?.selectedBy,
   });
   const resizedConfig = readQuorums(reader, draft, convertedConfig, sizedConfig);
@@ -189,7 +189,7 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const config = purpose === "drill" ? readSearchTarget(reader, placedConfig, preset) : placedConfig;
 
   const { texts, choices, problems } = reader;
-  const refused = { texts, choices, problems, dropped: [], warnings: [] };
+  const refused = { texts, choices, problems, droppedSettings: [], warnings: [] };
   if (Object.keys(problems).length > 0) return refused;
   const isUnchanged = hasSameSettings(previous, config) && !groups.some(({ isEdited }) => isEdited);
   const setup = isUnchanged
@@ -200,11 +200,18 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   if (!checkResult.ok) return { ...refused, problems: { system: checkResult.problem } };
   const result = configOfSetup(checkResult.value);
   const defaults = buildSystemDefaults(first, oldSize.replicas, previous.shards !== undefined);
-  const dropped = listDroppedSettings(previous, defaults, { ...placedConfig, workload: result.workload });
+  const droppedSettings = listDroppedSettings(previous, defaults, { ...placedConfig, workload: result.workload });
   const warnings = [
     ...warnAboutDatabase(scenarioOfSetup(checkResult.value), result),
     ...warnAboutMajority(result),
     ...listWarnings(result, purpose),
   ];
-  return { texts, choices, problems, setup: checkResult.value, dropped, warnings: warnings.concat(warning ?? []) };
+  return {
+    texts,
+    choices,
+    problems,
+    setup: checkResult.value,
+    droppedSettings,
+    warnings: warnings.concat(warning ?? []),
+  };
 }

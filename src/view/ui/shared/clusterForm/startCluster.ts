@@ -20,7 +20,7 @@ export interface OpenCluster {
 function resizeSetup(initial: ClusterSetup, replicas: number): ResolvedDraft {
   return resolveDraft(
     { initial, purpose: "stage" },
-    { ...draftOfSetup(initial), typed: { replicas: String(replicas) } },
+    { ...draftOfSetup(initial), editedTexts: { replicas: String(replicas) } },
   );
 }
 
@@ -41,7 +41,7 @@ const steps = new SerialQueue();
 
 /** Starts a new run with `delta` more replicas. Asks first if the run has a script, or if the form would warn. */
 export function stepReplicaCount(services: AppServices, delta: number): Promise<void> {
-  return steps.take(async () => {
+  return steps.enqueue(async () => {
     const openConfig = await readOpenConfig(services);
     const { inputs } = await services.session.inputs();
     // After a quick earlier step, no frame shows the new run yet.

@@ -4,17 +4,17 @@ import { Button } from "./Button.tsx";
 
 interface DeleteButtonProps {
   /** The thing to delete, such as "scene 2". */
-  readonly what: string;
+  readonly itemName: string;
   readonly onDelete: () => void;
 }
 
 /** A button that deletes something when it is pressed a second time. */
-export function DeleteButton({ what, onDelete }: DeleteButtonProps) {
+export function DeleteButton({ itemName, onDelete }: DeleteButtonProps) {
   const [isConfirming, setConfirming] = useState(false);
   return (
     <Button
       kind={isConfirming ? undefined : "icon"}
-      aria-label={isConfirming ? `Really delete ${what}` : `Delete ${what}`}
+      aria-label={isConfirming ? `Really delete ${itemName}` : `Delete ${itemName}`}
       onClick={() => (isConfirming ? onDelete() : setConfirming(true))}
       onBlur={() => setConfirming(false)}
     >

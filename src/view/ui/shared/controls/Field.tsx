@@ -12,7 +12,7 @@ interface FieldProps {
   /** The validation error, if any. */
   readonly problem?: string | undefined;
   /** True to put label and control on one line. */
-  readonly row?: boolean;
+  readonly isInline?: boolean;
   /** True for a setting, where a refused value that stays in its box could be mistaken for the current one. */
   readonly isSetting?: boolean;
   readonly children: (control: FieldControl) => ReactNode;
@@ -29,12 +29,12 @@ export function FieldError({ id, children }: { readonly id?: string; readonly ch
 }
 
 /** A labelled form field. Screen readers announce its validation error together with the control. */
-export function Field({ label, problem, row = false, isSetting = false, children }: FieldProps) {
+export function Field({ label, problem, isInline = false, isSetting = false, children }: FieldProps) {
   const id = useId();
   const problemId = `${id}-problem`;
   return (
-    <div className="field rows gap-1" data-row={row ? "" : undefined}>
-      <label className={row ? "row target" : "small quiet"} htmlFor={id}>
+    <div className="field rows gap-1" data-row={isInline ? "" : undefined}>
+      <label className={isInline ? "row target" : "small quiet"} htmlFor={id}>
         {label}
       </label>
       {children({

@@ -3,17 +3,17 @@ import { type Ref, useId } from "react";
 
 interface FileButtonProps {
   readonly label: string;
-  readonly isMain?: boolean;
+  readonly isPrimary?: boolean;
   readonly ref?: Ref<HTMLInputElement>;
   readonly onFile: (file: File) => void;
 }
 
 /** A button that opens a file picker for any file type. */
-export function FileButton({ label, isMain = false, ref, onFile }: FileButtonProps) {
+export function FileButton({ label, isPrimary = false, ref, onFile }: FileButtonProps) {
   const id = useId();
   return (
     <div>
-      <label className="button" data-kind={isMain ? "main" : undefined} htmlFor={id}>
+      <label className="button" data-kind={isPrimary ? "main" : undefined} htmlFor={id}>
         <FolderOpen size={16} aria-hidden="true" />
         {label}
       </label>

@@ -2,15 +2,19 @@ import type { ReactNode } from "react";
 
 interface LinkButtonProps {
   /** True to make the link as high as other buttons, when it is outside a sentence. */
-  readonly isTarget?: boolean;
+  readonly isStandalone?: boolean;
   readonly onPress: () => unknown;
   readonly children: ReactNode;
 }
 
 /** A button that looks like a link. */
-export function LinkButton({ isTarget, onPress, children }: LinkButtonProps) {
+export function LinkButton({ isStandalone, onPress, children }: LinkButtonProps) {
   return (
-    <button type="button" className={isTarget ? "link-button target" : "link-button"} onClick={() => void onPress()}>
+    <button
+      type="button"
+      className={isStandalone ? "link-button target" : "link-button"}
+      onClick={() => void onPress()}
+    >
       {children}
     </button>
   );

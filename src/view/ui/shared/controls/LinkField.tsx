@@ -31,15 +31,22 @@ interface LinkFieldProps {
   /** The text below the field. By default it says that the whole run is in the link. */
   readonly note?: string | undefined;
   /** True for the primary link, which gets a highlighted Copy button or a button for the device's share sheet. */
-  readonly isMain?: boolean;
+  readonly isPrimary?: boolean;
   /** The word for the copied text in messages. */
-  readonly what?: string;
+  readonly contentName?: string;
   /** The name of the button, if "Copy" is not clear enough. */
-  readonly copies?: string;
+  readonly buttonLabel?: string;
 }
 
 /** A field with a link or another text, and a button that copies it. */
-export function LinkField({ address, label = "Link", note, isMain = true, what = "link", copies }: LinkFieldProps) {
+export function LinkField({
+  address,
+  label = "Link",
+  note,
+  isPrimary = true,
+  contentName = "link",
+  buttonLabel,
+}: LinkFieldProps) {
   const field = useRef<HTMLInputElement>(null);
   const [feedback, setFeedback] = useState<"copied" | "selected">();
   const copy = async () => {
@@ -51,7 +58,7 @@ export function LinkField({ address, label = "Link", note, isMain = true, what =
       setFeedback("selected");
     }
   };
-  const canSend = isMain && navigator.canShare?.({ url: address }) === true;
+  const canSend = isPrimary && navigator.canShare?.({ url: address }) === true;
   return (
     <Field label={label}>
       {(control) => (
@@ -65,7 +72,11 @@ export function LinkField({ address, label = "Link", note, isMain = true, what =
               value={address}
               onFocus={({ target }) => target.select()}
             />
-            <Button kind={isMain && !canSend ? "main" : undefined} aria-label={copies} onClick={() => void copy()}>
+            <Button
+              kind={isPrimary && !canSend ? "main" : undefined}
+              aria-label={buttonLabel}
+              onClick={() => void copy()}
+            >
               {feedback === "copied" ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
               {feedback === "copied" ? "Copied" : "Copy"}
             </Button>
@@ -73,7 +84,7 @@ export function LinkField({ address, label = "Link", note, isMain = true, what =
           </div>
           <p className="note" role="status">
             {feedback === "selected"
-              ? `The browser blocked copying. The ${what} is selected, so you can copy it with the keyboard.`
+              ? `The browser blocked copying. The ${contentName} is selected, so you can copy it with the keyboard.`
               : (note ??
                 `${address.length} characters. The run is stored after the “#”, which browsers do not send to a server.`)}
           </p>

@@ -52,7 +52,7 @@ export function NumberField({ range, value, onValue, onConfirm }: NumberFieldPro
   };
 
   return (
-    <Field label={range.label} problem={problem} row isSetting>
+    <Field label={range.label} problem={problem} isInline isSetting>
       {(control) => (
         <span className="field-with-unit row">
           <input

@@ -16,9 +16,9 @@ export interface PopupProps {
   readonly anchor: RefObject<HTMLButtonElement | null>;
   readonly onOpen: (isOpen: boolean) => void;
   /** True when the popup was opened with the keyboard. A menu then selects its first entry. */
-  readonly byKey: boolean;
+  readonly viaKeyboard: boolean;
   /** The last letter or digit pressed after opening, while the button still had the focus. */
-  readonly early: string | undefined;
+  readonly earlyKey: string | undefined;
 }
 
 /** Creates a lazily loaded popup. `name` starts the message shown if loading fails, as in "The menu". */
@@ -26,7 +26,7 @@ export function lazyPopup<Props extends PopupProps>(
   name: string,
   load: () => Promise<{ readonly default: ComponentType<Props> }>,
 ): ComponentType<Props> {
-  return lazyComponent(name, load, { closes: ({ isOpen, onOpen }) => (isOpen ? () => onOpen(false) : undefined) });
+  return lazyComponent(name, load, { getCloser: ({ isOpen, onOpen }) => (isOpen ? () => onOpen(false) : undefined) });
 }
 
 interface PopupButtonProps {
@@ -34,14 +34,14 @@ interface PopupButtonProps {
   readonly kind?: "icon" | "quiet";
   /** The name for screen readers, if the button has only an icon. */
   readonly name?: string;
-  readonly opens: "menu" | "dialog";
+  readonly popupKind: "menu" | "dialog";
   /** A component created by {@link lazyPopup}. */
   readonly popup: ComponentType<PopupProps>;
   readonly children: ReactNode;
 }
 
 /** A button that loads its popup, and the positioning library, on the first press. */
-export function PopupButton({ className, kind, name, opens, popup: Popup, children }: PopupButtonProps) {
+export function PopupButton({ className, kind, name, popupKind, popup: Popup, children }: PopupButtonProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const [wasOpened, setOpened] = useState(false);
@@ -71,7 +71,7 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
         className={className}
         kind={kind}
         aria-label={name}
-        aria-haspopup={opens}
+        aria-haspopup={popupKind}
         aria-expanded={isOpen}
         onPointerDown={() => {
           wasOpenAtPress.current = isOpen;
@@ -82,7 +82,7 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
         {children}
       </Button>
       {wasOpened ? (
-        <Popup isOpen={isOpen} byKey={viaKeyboard} early={earlyKey} anchor={button} onOpen={setOpen} />
+        <Popup isOpen={isOpen} viaKeyboard={viaKeyboard} earlyKey={earlyKey} anchor={button} onOpen={setOpen} />
       ) : null}
     </>
   );

@@ -16,13 +16,13 @@ interface PopupMenuProps extends PopupProps {
 }
 
 /** The menu is rendered inside its button's landmark, so that screen readers find it there. */
-export function PopupMenu({ isOpen, anchor, onOpen, byKey, align = "end", children }: PopupMenuProps) {
+export function PopupMenu({ isOpen, anchor, onOpen, viaKeyboard, align = "end", children }: PopupMenuProps) {
   return (
     <Menu.Root open={isOpen} onOpenChange={onOpen}>
       <Menu.Portal container={anchor.current?.closest<HTMLElement>("header, section")}>
         <Menu.Positioner className="popup-positioner" anchor={anchor} sideOffset={6} align={align}>
           <Menu.Popup className="popup menu" finalFocus={anchor}>
-            <FocusFirstMenuItem isWanted={byKey} />
+            <FocusFirstMenuItem isEnabled={viaKeyboard} />
             {children}
           </Menu.Popup>
         </Menu.Positioner>

@@ -6,7 +6,7 @@ interface SelectFieldProps<Value extends string> {
   /** The options. An option without a label shows its value. */
   readonly choices: readonly (Value | { readonly value: Value; readonly label: string })[];
   readonly problem?: string | undefined;
-  readonly row?: boolean;
+  readonly isInline?: boolean;
   readonly onChoose: (value: Value) => void;
   /** Called before the list opens, so that its options can be updated. */
   readonly onOpen?: () => void;
@@ -14,14 +14,14 @@ interface SelectFieldProps<Value extends string> {
 
 /** A labelled native select. */
 export function SelectField<Value extends string>(props: SelectFieldProps<Value>) {
-  const { label, value, choices, problem, row = false, onChoose, onOpen } = props;
+  const { label, value, choices, problem, isInline = false, onChoose, onOpen } = props;
   const options = choices.map((choice) => (typeof choice === "string" ? { value: choice, label: choice } : choice));
   const choose = (chosenValue: string) => {
     const choice = options.find((candidate) => candidate.value === chosenValue);
     if (choice !== undefined) onChoose(choice.value);
   };
   return (
-    <Field label={label} problem={problem} row={row}>
+    <Field label={label} problem={problem} isInline={isInline}>
       {(control) => (
         <select
           {...control}

@@ -4,15 +4,15 @@ import { Field } from "./Field.tsx";
 interface SwitchFieldProps {
   readonly label: string;
   readonly note?: string;
-  readonly on: boolean;
+  readonly isOn: boolean;
   readonly onChange: (isOn: boolean) => void;
 }
 
 /** A switch with its label, and a note about its effect. */
-export function SwitchField({ label, note, on, onChange }: SwitchFieldProps) {
+export function SwitchField({ label, note, isOn, onChange }: SwitchFieldProps) {
   const noteId = useId();
   return (
-    <Field label={label} row>
+    <Field label={label} isInline>
       {({ id }) => (
         <>
           <input
@@ -21,7 +21,7 @@ export function SwitchField({ label, note, on, onChange }: SwitchFieldProps) {
             // biome-ignore lint/a11y/useAriaPropsForRole: a checkbox tells its state by itself
             role="switch"
             aria-describedby={note === undefined ? undefined : noteId}
-            checked={on}
+            checked={isOn}
             onChange={({ target }) => onChange(target.checked)}
           />
           {note === undefined ? null : (

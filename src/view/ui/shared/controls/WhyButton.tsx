@@ -8,19 +8,19 @@ interface WhyButtonProps {
   /** The shard of the event, if that may differ from the shard that is shown. */
   readonly shard?: number | undefined;
   /** A description of the event in question, such as "r2 leads term 2". */
-  readonly about: string;
+  readonly eventText: string;
   /** Content of the button instead of the question mark. */
   readonly children?: ReactNode;
 }
 
 /** A button that asks why something happened. The space-time diagram shows the answer. */
-export function WhyButton({ question, shard, about, children }: WhyButtonProps) {
+export function WhyButton({ question, shard, eventText, children }: WhyButtonProps) {
   const askWhy = useView((state) => state.askWhy);
   return (
     <button
       type="button"
       className="why-button faint round"
-      aria-label={`Why? ${about}`}
+      aria-label={`Why? ${eventText}`}
       title="Why?"
       onClick={() => askWhy(question, shard)}
     >

@@ -11,9 +11,9 @@ import { ErrorFallback, ErrorFallbackDialog } from "./ErrorFallback.tsx";
 
 interface LazyComponentOptions<Props> {
   /** The content that is shown during loading. */
-  readonly waiting?: ReactNode;
+  readonly fallback?: ReactNode;
   /** For overlays only. Returns the function that closes the overlay, or undefined while it is closed. */
-  readonly closes?: (props: Props) => (() => void) | undefined;
+  readonly getCloser?: (props: Props) => (() => void) | undefined;
   /** Hides load errors, because another component that shares the code already reports them. */
   readonly isQuiet?: boolean;
 }
@@ -35,14 +35,14 @@ export function useOverlay(close: (() => void) | undefined): void {
 export function lazyComponent<Props extends object>(
   name: string,
   load: () => Promise<{ readonly default: ComponentType<Props> }>,
-  { waiting = null, closes, isQuiet = false }: LazyComponentOptions<Props> = {},
+  { fallback = null, getCloser, isQuiet = false }: LazyComponentOptions<Props> = {},
 ): ComponentType<Props> {
   const script = lazyModule(load);
   return function LazyComponent(props: Props) {
     const [Loaded, setLoaded] = useState(() => script.loaded?.default);
     const [isMissing, setMissing] = useState(false);
-    const close = closes?.(props);
-    const isShown = closes === undefined || close !== undefined;
+    const close = getCloser?.(props);
+    const isShown = getCloser === undefined || close !== undefined;
     useOverlay(close);
     /** Number of presses on "Try again". Each press starts an attempt immediately. */
     const [retryCount, setRetryCount] = useState(0);
@@ -52,7 +52,7 @@ export function lazyComponent<Props extends object>(
       let isCancelled = false;
       retryWithBackoff(script.load, {
         onMissing: () => isCancelled || setMissing(true),
-        isWanted: () => !isCancelled,
+        isStillNeeded: () => !isCancelled,
       }).then(
         ({ default: component }) => isCancelled || setLoaded(() => component),
         // The component was unmounted or closed while loading.
@@ -70,8 +70,8 @@ export function lazyComponent<Props extends object>(
         </ErrorBoundary>
       );
     }
-    if (!isMissing || isQuiet) return waiting;
-    if (closes === undefined) return <ErrorFallback name={name} onRetry={onRetry} />;
+    if (!isMissing || isQuiet) return fallback;
+    if (getCloser === undefined) return <ErrorFallback name={name} onRetry={onRetry} />;
     return close === undefined ? null : <ErrorFallbackDialog name={name} onRetry={onRetry} onClose={close} />;
   };
 }

@@ -4,7 +4,7 @@ import "../styles/page.css";
 import "../styles/controls.css";
 import { createContext, useContext, useRef } from "react";
 import { useStore } from "zustand";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import type { AppServices } from "../../../controllers/services.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -15,7 +15,7 @@ export type { AppServices } from "../../../controllers/services.ts";
 export const AppContext = createContext<AppServices | undefined>(undefined);
 
 export function useServices(): AppServices {
-  return present(useContext(AppContext), "the App around this component");
+  return assertDefined(useContext(AppContext), "the App around this component");
 }
 
 /** Selects a slice of the view state, and re-renders when it changes. */

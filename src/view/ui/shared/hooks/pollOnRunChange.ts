@@ -8,7 +8,7 @@ interface PollOptions<Answer> {
   /** How often to check for a change, in wall-clock milliseconds. */
   readonly interval: number;
   /** Runs the query. Return undefined to skip this round and try again at the next check. */
-  readonly ask: () => Promise<Answer> | undefined;
+  readonly runQuery: () => Promise<Answer> | undefined;
   readonly onAnswer: (answer: Answer) => void;
   readonly onProblem: (error: unknown) => void;
   /**
@@ -25,19 +25,19 @@ interface Position {
   readonly hash: string;
 }
 
-function getPosition({ runId, travelled, preview, virtualNow, runHash, sharded }: ViewState): Position {
-  return { history: `${runId} ${travelled.branch} ${preview} ${sharded?.shown}`, at: virtualNow, hash: runHash };
+function getPosition({ runId, extent, preview, virtualNow, runHash, sharded }: ViewState): Position {
+  return { history: `${runId} ${extent.branch} ${preview} ${sharded?.selectedShard}`, at: virtualNow, hash: runHash };
 }
 
 /** During playback every answer trails the clock a little, which does not count. */
 function hasJumped(from: Position, state: ViewState): boolean {
   const to = getPosition(state);
-  return state.playing ? to.history !== from.history || to.at < from.at : !deepEqual(from, to);
+  return state.isPlaying ? to.history !== from.history || to.at < from.at : !deepEqual(from, to);
 }
 
 /** Queries now and after each change, with at most one query in flight. Returns a function that stops polling. */
 export function pollOnRunChange<Answer>({ store }: Pick<AppServices, "store">, poll: PollOptions<Answer>): () => void {
-  const { interval, ask, onAnswer, onProblem, onOutdated } = poll;
+  const { interval, runQuery, onAnswer, onProblem, onOutdated } = poll;
   let isQuerying = false;
   let isCancelled = false;
   let isOutdated = false;
@@ -54,14 +54,14 @@ export function pollOnRunChange<Answer>({ store }: Pick<AppServices, "store">, p
     if (onOutdated === undefined || isCancelled) return;
     const state = store.getState();
     const from = state.failure === undefined ? answeredAt : undefined;
-    setOutdated(from !== undefined && ((wasOutdated && state.playing) || hasJumped(from, state)));
+    setOutdated(from !== undefined && ((wasOutdated && state.isPlaying) || hasJumped(from, state)));
     if (isOutdated) void pollOnce();
   };
 
   const pollOnce = async (): Promise<void> => {
     const position = getPosition(store.getState());
     if (isQuerying || deepEqual(position, answeredAt)) return;
-    const request = ask();
+    const request = runQuery();
     if (request === undefined) return;
     isQuerying = true;
     try {

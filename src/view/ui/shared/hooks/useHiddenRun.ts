@@ -15,13 +15,13 @@ export function useHiddenRun(services: AppServices): void {
     const { store, session } = services;
     // A run may also start to play later, because the user's own run is restored behind the view.
     const pause = (state: ViewState, wasPlaying: boolean): void => {
-      if (!state.playing) return;
+      if (!state.isPlaying) return;
       if (!wasPlaying && state.scenario?.drillResult === undefined) interrupted.add(services);
       void notifyOnError(services, () => session.pause());
     };
     pause(store.getState(), false);
     const unsubscribe = store.subscribe((next, before) => {
-      if (isPageView(next.view)) pause(next, before.playing);
+      if (isPageView(next.view)) pause(next, before.isPlaying);
     });
     return () => {
       unsubscribe();

@@ -19,7 +19,7 @@ export function useMatchingPreset(): Preset | undefined {
     if (!mayMatch) return undefined;
     let isMounted = true;
     // Loading is retried, so it fails only when the result is no longer wanted.
-    retryWithBackoff(presetConfig.load, { isWanted: () => isMounted }).then(
+    retryWithBackoff(presetConfig.load, { isStillNeeded: () => isMounted }).then(
       (module) => isMounted && setLoaded(module),
       () => undefined,
     );

@@ -43,7 +43,7 @@ export function useRunQuery<Answer>(
     () =>
       pollOnRunChange(services, {
         interval: intervalMs,
-        ask: () => query(services.session),
+        runQuery: () => query(services.session),
         onAnswer: (answer) =>
           setLatest((previous) => {
             const isSame =

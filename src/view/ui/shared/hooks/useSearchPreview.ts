@@ -17,9 +17,9 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { useView } from "./appContext.ts";
 import { useAnsweringReplica } from "./useAnsweringReplica.ts";
 
-interface ClusterContext extends Pick<ViewState, "replicas" | "cuts"> {
+interface ClusterContext extends Pick<ViewState, "replicas" | "disconnectedLinks"> {
   readonly config: RunConfig;
-  readonly policy: ReadPrediction | undefined;
+  readonly prediction: ReadPrediction | undefined;
 }
 
 /** Another replica whose results are correct, preferably the leader, or undefined if there is none. */
@@ -44,14 +44,14 @@ export function derivePreview(
   comparison: SearchComparison,
   facts: ClusterContext,
 ): PreviewContext {
-  const { policy } = facts;
-  const replicaId = chosenId ?? policy?.replicaId;
+  const { prediction } = facts;
+  const replicaId = chosenId ?? prediction?.replicaId;
   const isReplicaChosen = chosenId !== undefined;
   const local = comparison.answers.find((candidate) => candidate.replicaId === replicaId);
   // A chosen replica answers from its own data, whatever the read policy or the read quorum would add.
   const shownAnswer =
     replicaId === undefined || isReplicaChosen ? local : getAnswerViaReplica(comparison, facts, replicaId);
-  const mustWait = !isReplicaChosen && shownAnswer?.alive === true && policy?.waits === "yes";
+  const mustWait = !isReplicaChosen && shownAnswer?.alive === true && prediction?.waits === "yes";
   const answer = shownAnswer?.alive === true && !mustWait ? markResults(comparison, shownAnswer) : undefined;
   const { cluster } = facts.config;
   return {
@@ -59,10 +59,10 @@ export function derivePreview(
     clientId,
     replicaId,
     isReplicaChosen,
-    waits: mustWait,
+    mustWait,
     answer,
-    behind: local?.behind,
-    better: answer?.isWrong === false ? undefined : findCorrectReplica(comparison, replicaId, facts.replicas),
+    lag: local?.lag,
+    correctReplicaId: answer?.isWrong === false ? undefined : findCorrectReplica(comparison, replicaId, facts.replicas),
   };
 }
 
@@ -79,14 +79,14 @@ export function useSearchPreview(isShown: (state: ViewState) => boolean = isPrev
   const hasClient = useView(canPreviewClient);
   const config = useView((state) => state.config);
   const replicas = useView((state) => state.replicas);
-  const cuts = useView((state) => state.cuts);
-  const policy = useAnsweringReplica(comparison && hasClient ? clientId : undefined);
+  const disconnectedLinks = useView((state) => state.disconnectedLinks);
+  const prediction = useAnsweringReplica(comparison && hasClient ? clientId : undefined);
   return useMemo(() => {
     if (comparison === undefined || config === undefined) return undefined;
     const members = comparison.answers.map(({ replicaId }) => replicaId);
     const first = comparison.answers.find(({ alive }) => alive)?.replicaId ?? members[0];
     // The chosen replica may have left the cluster.
     const replicaId = members.find((id) => id === chosenId) ?? (hasClient ? undefined : first);
-    return derivePreview({ clientId, replicaId }, comparison, { config, replicas, cuts, policy });
-  }, [clientId, chosenId, hasClient, comparison, config, replicas, cuts, policy]);
+    return derivePreview({ clientId, replicaId }, comparison, { config, replicas, disconnectedLinks, prediction });
+  }, [clientId, chosenId, hasClient, comparison, config, replicas, disconnectedLinks, prediction]);
 }

@@ -23,7 +23,7 @@ import type { FrameSource } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
 import { REDUCED_MOTION_QUERY } from "../browser/reducedMotion.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
-import { createStepTween, isStep, type StepTween } from "./stepTween.ts";
+import { createStepTween, isStepBetween, type StepTween } from "./stepTween.ts";
 
 /** The clock and timers of the browser, which tests replace. */
 export interface FrameClock {
@@ -99,7 +99,7 @@ interface FrameLoopOptions {
 /** The session's current frame, about the shard that the user has opened. */
 export async function pullFrame(session: Pick<ClusterSession, "pull" | "showShard">, store: ViewStore): Promise<Frame> {
   const { shard, sharded } = store.getState();
-  if (shard !== undefined && shard !== sharded?.shown) await session.showShard(shard);
+  if (shard !== undefined && shard !== sharded?.selectedShard) await session.showShard(shard);
   return await session.pull(selectFollowedId(store.getState()));
 }
 
@@ -110,25 +110,28 @@ function isUserCommand({ fact }: ClusterEvent): boolean {
 
 /** True if the frames show different shards or different previews. */
 function hasOtherHistory(before: Frame | undefined, frame: Frame): boolean {
-  return before?.sharded?.shown !== frame.sharded?.shown || before?.preview !== frame.preview;
+  return before?.sharded?.selectedShard !== frame.sharded?.selectedShard || before?.preview !== frame.preview;
 }
 
 /** True if a user action took effect between the two frames. */
 function showsCommand(before: Frame, frame: Frame): boolean {
-  const isOther = before.runId !== frame.runId || before.travelled.branch !== frame.travelled.branch;
+  const isOther = before.runId !== frame.runId || before.extent.branch !== frame.extent.branch;
   return (
-    isOther || hasOtherHistory(before, frame) || before.playing !== frame.playing || frame.events.some(isUserCommand)
+    isOther ||
+    hasOtherHistory(before, frame) ||
+    before.isPlaying !== frame.isPlaying ||
+    frame.events.some(isUserCommand)
   );
 }
 
 /** True if the user has moved the playhead of a paused run. */
 function didSeek(before: Frame, frame: Frame): boolean {
-  return !before.playing && !frame.playing && before.virtualNow !== frame.virtualNow;
+  return !before.isPlaying && !frame.isPlaying && before.virtualNow !== frame.virtualNow;
 }
 
 /** True if the session will change the frame without being asked to. */
-function isInProgress({ playing, opening, indexing, failure, isTracing = false }: Frame): boolean {
-  return playing || isTracing || opening !== undefined || (indexing !== undefined && failure === undefined);
+function isInProgress({ isPlaying, loadProgress, indexProgress, failure, isTracing = false }: Frame): boolean {
+  return isPlaying || isTracing || loadProgress !== undefined || (indexProgress !== undefined && failure === undefined);
 }
 
 /** Pulls one frame per screen refresh for as long as anything may change. Returns a function that stops the loop. */
@@ -158,7 +161,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     const { latest = frame } = frames;
     const soughtBefore = wasSought;
     wasSought = didSeek(latest, frame);
-    return showsCommand(latest, frame) || (wasSought && !soughtBefore) || isStep(latest, frame);
+    return showsCommand(latest, frame) || (wasSought && !soughtBefore) || isStepBetween(latest, frame);
   };
 
   const flushToStore = () => {
@@ -175,7 +178,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
   const move = async (tween: StepTween, frame: Frame) => {
     const began = clock.now();
     for (let share = 0; share < 1 && !isStopped; share = (clock.now() - began) / tween.durationMs) {
-      frames.show(tween.at(share));
+      frames.show(tween.frameAt(share));
       await new Promise<void>((resolve) => clock.beforePaint(resolve));
     }
     frames.publish(frame);
@@ -200,10 +203,10 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       const now = clock.now();
       const updatesStore =
         needsImmediateUpdate(frame) || finalFrames === 1 || now - flushedAt >= STORE_UPDATE_INTERVAL_MS;
-      const isKeyFrame = updatesStore || !frame.playing || now - keyFrameAt >= KEY_FRAME_INTERVAL_MS;
+      const isKeyFrame = updatesStore || !frame.isPlaying || now - keyFrameAt >= KEY_FRAME_INTERVAL_MS;
       if (isKeyFrame) keyFrameAt = now;
       if (updatesStore) flushedAt = now;
-      const animates = !frame.playing && clock.isCalm?.() === false && !clock.isHidden();
+      const animates = !frame.isPlaying && clock.isCalm?.() === false && !clock.isHidden();
       const tween = animates ? createStepTween(frames.latest, frame) : undefined;
       if (tween === undefined) frames.publish(frame, isKeyFrame);
       else await move(tween, frame);

@@ -201,7 +201,7 @@ export default function DatabasesDialog() {
             {topology === TOPOLOGY_BY_KIND[kindOfCluster(cluster)] ? " (like this cluster)" : ""}
           </h3>
           {databases
-            .filter(({ database }) => database.whoWrites === topology && database !== preset?.database)
+            .filter(({ database }) => database.writeTopology === topology && database !== preset?.database)
             .map((lines) => (
               <DatabaseEntry key={lines.database.name} lines={lines} />
             ))}

@@ -55,7 +55,7 @@ export default function Dialogs() {
     case "lessons":
       return <LessonsDialog />;
     case "ownLesson":
-      return <LessonEditorDialog first={openDialog.first} />;
+      return <LessonEditorDialog initialAction={openDialog.first} />;
     case "verdicts":
       return <VerdictsDialog />;
     case "writes":

@@ -14,11 +14,11 @@ import { useView } from "../../shared/hooks/appContext.ts";
 const LEADER_QUORUM_NOTE =
   "Textbooks show that W\u00a0+\u00a0R\u00a0>\u00a0N is not enough for linearizability. That result is about leaderless quorums, where one replica can show a write that the others still lack (see the next table and the lesson “Quorums and linearizability”). With a leader and a majority write quorum, a replica shows a write only after a majority has stored it, and a quorum read waits for the newest log entry that it finds. So once one read has returned a value, no later read can miss it.";
 
-function Cell({ is }: { readonly is: boolean }) {
+function Cell({ isGuaranteed }: { readonly isGuaranteed: boolean }) {
   return (
-    <td className={`to-middle ${is ? "ink" : "faint"}`}>
-      {is ? <Check size={16} aria-hidden="true" /> : <Minus size={16} aria-hidden="true" />}
-      <span className="only-read">{is ? "guaranteed" : "not guaranteed"}</span>
+    <td className={`to-middle ${isGuaranteed ? "ink" : "faint"}`}>
+      {isGuaranteed ? <Check size={16} aria-hidden="true" /> : <Minus size={16} aria-hidden="true" />}
+      <span className="only-read">{isGuaranteed ? "guaranteed" : "not guaranteed"}</span>
     </td>
   );
 }
@@ -47,7 +47,7 @@ function Grid({ caption, grid }: { readonly caption: string; readonly grid: Guar
                   {promise} <span className="faint block">{GUARANTEE_TITLES[name]}</span>
                 </th>
                 {promised.map((isGuaranteed, index) => (
-                  <Cell key={grid.columns[index]} is={isGuaranteed} />
+                  <Cell key={grid.columns[index]} isGuaranteed={isGuaranteed} />
                 ))}
               </tr>
             ))}

@@ -24,7 +24,7 @@ interface PartProps {
 
 function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps) {
   const services = useServices();
-  const { refusing } = useView(selectClusterKindText);
+  const { refusal } = useView(selectClusterKindText);
   const [pause, setPause] = useState(2_000);
   const { paused, slowFactor, refusesWrites } = conditions;
   const submit = (command: Command) => submitFormCommand(services, command);
@@ -52,9 +52,9 @@ function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps)
         </Button>
       </div>
       <SwitchField
-        label={refusing.state}
-        note={`It still ${refusing.stillDoes}, so it looks healthy.`}
-        on={refusesWrites}
+        label={refusal.state}
+        note={`It still ${refusal.stillDoes}, so it looks healthy.`}
+        isOn={refusesWrites}
         onChange={(isOn) => void dispatchCommand(services, { kind: isOn ? "refuseWrites" : "acceptWrites", replicaId })}
       />
     </section>
@@ -91,7 +91,7 @@ function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
     submitFormCommand(services, { kind: "disk", replicaId, syncTime: millis(syncTime), lies });
   return (
     <section className="part rows" aria-label="Disk">
-      {disk.lies ? (
+      {disk.isLying ? (
         <NumberField
           // The minimum is 1, because a lying disk treats 0 as "use the default".
           range={{ label: "Actual sync delay", ...inMillis(LIMITS.syncTime), min: 1 }}
@@ -111,7 +111,7 @@ function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
       <SwitchField
         label="Unsafe sync"
         note="The disk confirms a sync before writing the data, so a crash can lose it."
-        on={disk.lies}
+        isOn={disk.isLying}
         onChange={(isOn) => void submit(isOn ? lyingSyncMs : 0, isOn)}
       />
     </section>

@@ -34,14 +34,14 @@ function createFault(kind: FaultKind, isSharded: boolean): RandomFault {
 const DEFAULT_TIMES = { every: seconds(10), lasts: seconds(4) };
 
 function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonly onEnd: () => void }) {
-  const gameDay = useView((state) => state.gameDay);
+  const gameDay = useView((state) => state.randomFaults);
   if (gameDay === undefined) return <p className="note">Random faults are off.</p>;
-  const { plan, struck } = gameDay;
+  const { plan, faultCount } = gameDay;
   return (
     <div className="row wrap apart" role="status">
       <p>
         {capitalize(describeRandomFault(plan, isSharded))} every {formatDuration(plan.every)}, for{" "}
-        {formatDuration(plan.lasts)}: {plural(struck, "fault")} so far.
+        {formatDuration(plan.lasts)}: {plural(faultCount, "fault")} so far.
       </p>
       <Button onClick={onEnd}>Stop random faults</Button>
     </div>
@@ -52,7 +52,7 @@ function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonl
 export function RandomFaultsDialog() {
   const services = useServices();
   const close = useCloseDialog();
-  const activePlan = useView((state) => state.gameDay?.plan);
+  const activePlan = useView((state) => state.randomFaults?.plan);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const hasZones = useView(({ sharded }) => (sharded?.config.zones ?? []).length > 1);
   const [{ byZone, ...draft }, setDraft] = useState<RandomFaultPlan>(

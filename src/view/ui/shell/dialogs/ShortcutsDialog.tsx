@@ -26,7 +26,7 @@ function formatActionShortcut({ id, key = "" }: Action): string {
 function selectRow(state: ViewState): KeyRow {
   const machines = isShardOverview(state) ? state.sharded?.machines.length : undefined;
   const count =
-    machines ?? state.group?.members.voters.at(-1) ?? state.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
+    machines ?? state.membership?.members.voters.at(-1) ?? state.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
   const key = `1 – ${Math.min(count, MAX_INTERFACE_REPLICAS)}`;
   return { key, name: machines === undefined ? "Select a replica" : "Select a machine" };
 }
@@ -53,7 +53,7 @@ export function ShortcutsDialog() {
       <SwitchField
         label="Single-key shortcuts"
         note="Turn these off if you use speech input or often press keys by accident."
-        on={hasSingleKeyShortcuts}
+        isOn={hasSingleKeyShortcuts}
         onChange={(isOn) => store.getState().allowSingleKeyShortcuts(isOn)}
       />
       <div className="columns rows gap-4">

@@ -55,13 +55,13 @@ const STATUS_ICONS = { broken: X, happened: X, promised: Check, notPromised: Min
 interface VerdictRowProps {
   readonly verdict: Verdict;
   /** Acknowledged writes that some disk still has, but that the leader's log will replace. */
-  readonly doomed: number;
+  readonly doomedCount: number;
   /** The number of client responses that were missing an acknowledged write. */
   readonly stale: number;
   readonly onShow: () => void;
 }
 
-function VerdictRow({ verdict, doomed, stale, onShow }: VerdictRowProps) {
+function VerdictRow({ verdict, doomedCount, stale, onShow }: VerdictRowProps) {
   const status = getStatus(verdict);
   const { at, message, name } = verdict;
   const staleText = describeStaleAnswers(verdict, stale);
@@ -72,7 +72,7 @@ function VerdictRow({ verdict, doomed, stale, onShow }: VerdictRowProps) {
       <Icon className={`sign faint ${colour}`} size={16} aria-hidden="true" />
       <div className="grow narrow">
         <p>
-          <strong>{GUARANTEE_TITLES[name]}:</strong> <span>{describeGuarantee(name).promise}</span>
+          <strong>{GUARANTEE_TITLES[name]}:</strong> <span>{describeGuarantee(name).guarantee}</span>
         </p>
         <p className={`note ${colour}`}>{describeStatus(verdict, status)}</p>
         {at === undefined ? null : (
@@ -81,15 +81,15 @@ function VerdictRow({ verdict, doomed, stale, onShow }: VerdictRowProps) {
           </p>
         )}
         {staleText === undefined ? null : <p className={colour}>{staleText}</p>}
-        {name === "AcknowledgedWritesKept" && doomed > 0 ? (
+        {name === "AcknowledgedWritesKept" && doomedCount > 0 ? (
           <p className={colour}>
-            {formatCount(doomed)} {at === undefined ? (doomed === 1 ? "write" : "writes") : "of them"} will be lost: the
-            leader is missing {doomed === 1 ? "it" : "them"}, and followers adopt its log.
+            {formatCount(doomedCount)} {at === undefined ? (doomedCount === 1 ? "write" : "writes") : "of them"} will be
+            lost: the leader is missing {doomedCount === 1 ? "it" : "them"}, and followers adopt its log.
           </p>
         ) : null}
       </div>
       {canShowViolation(verdict) ? (
-        <Button aria-label={`Show me: ${describeGuarantee(name).broken}`} onClick={onShow}>
+        <Button aria-label={`Show me: ${describeGuarantee(name).violation}`} onClick={onShow}>
           Show me
         </Button>
       ) : null}
@@ -106,7 +106,7 @@ function VerdictList() {
   const close = useCloseDialog();
   const verdicts = useView((state) => state.verdicts);
   const doomedCount = useView((state) => state.doomedWrites);
-  const stale = useView((state) => state.customers?.stale ?? 0);
+  const stale = useView((state) => state.searchQuality?.stale ?? 0);
   const rewindTo = (verdict: Verdict) => {
     close();
     void showViolation(services, verdict);
@@ -119,7 +119,7 @@ function VerdictList() {
           <VerdictRow
             key={verdict.name}
             verdict={verdict}
-            doomed={doomedCount}
+            doomedCount={doomedCount}
             stale={stale}
             onShow={() => rewindTo(verdict)}
           />
@@ -129,9 +129,14 @@ function VerdictList() {
 }
 
 /** What the guarantees do not say about the requests. */
-function RequestOutcomes({ isByMode }: { readonly isByMode: boolean }) {
+function RequestOutcomes({ isGroupedByMode }: { readonly isGroupedByMode: boolean }) {
   const text = useView((state) =>
-    [...(isByMode ? [] : [describeFailedWrites]), describeFailedQueries, explainLateLosses, describeRecoveredWrites]
+    [
+      ...(isGroupedByMode ? [] : [describeFailedWrites]),
+      describeFailedQueries,
+      explainLateLosses,
+      describeRecoveredWrites,
+    ]
       .flatMap((describe) => describe(state) ?? [])
       .join(" "),
   );
@@ -139,7 +144,7 @@ function RequestOutcomes({ isByMode }: { readonly isByMode: boolean }) {
   if (isWithheld) return null;
   return (
     <>
-      {isByMode ? <h3 className="strong">The whole run</h3> : null}
+      {isGroupedByMode ? <h3 className="strong">The whole run</h3> : null}
       <AllCounters />
       {text === "" ? null : <p>{text}</p>}
     </>
@@ -168,7 +173,7 @@ export function VerdictsDialog() {
       {view === "now" && modes.some(({ isRecorded }) => isRecorded) ? (
         <p className="strong">Everything below describes only the replayed run, from its beginning.</p>
       ) : null}
-      {view === "now" ? <RequestOutcomes isByMode={modes.length > 0} /> : null}
+      {view === "now" ? <RequestOutcomes isGroupedByMode={modes.length > 0} /> : null}
       {view === "now" ? <VerdictList /> : <GuaranteeTable />}
     </DialogFrame>
   );

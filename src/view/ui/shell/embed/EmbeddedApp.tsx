@@ -42,7 +42,7 @@ import { installEmbeddedInput } from "./embeddedInput.ts";
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
 function PlayButton() {
   const services = useServices();
-  const isPlaying = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.isPlaying);
   return (
     <Button className="play" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
       {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}

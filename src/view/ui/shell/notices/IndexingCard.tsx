@@ -19,19 +19,19 @@ async function cancelIndexing(services: AppServices, canCancel: boolean): Promis
 
 export default function IndexingCard() {
   const services = useServices();
-  const progress = useView((state) => state.indexing);
+  const progress = useView((state) => state.indexProgress);
   // While a run is loading, its own progress card has the Cancel button.
-  const isOpening = useView((state) => state.opening !== undefined);
+  const isOpening = useView((state) => state.loadProgress !== undefined);
   if (progress === undefined) return null;
   const { done, total, canCancel } = progress;
   const text = `${formatCount(done)} of ${formatCount(total)} items`;
   return (
     <ProgressCard
       name="Building search indexes"
-      lead="Indexing"
-      measure="Items indexed"
-      words={text}
-      done={done}
+      verb="Indexing"
+      progressLabel="Items indexed"
+      text={text}
+      completed={done}
       total={total}
     >
       {isOpening ? null : (

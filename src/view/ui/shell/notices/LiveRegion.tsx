@@ -73,8 +73,8 @@ async function buildSentences(
 }
 
 /** Identifies the run, branch and shard, each of which numbers its events separately. */
-function getHistoryKey({ runId, travelled, sharded }: Pick<RunState, "runId" | "travelled" | "sharded">): string {
-  return `${runId} ${travelled.branch} ${sharded?.shown}`;
+function getHistoryKey({ runId, extent, sharded }: Pick<RunState, "runId" | "extent" | "sharded">): string {
+  return `${runId} ${extent.branch} ${sharded?.selectedShard}`;
 }
 
 /** True if the run, branch, shard or search query has changed. */

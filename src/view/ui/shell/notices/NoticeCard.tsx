@@ -21,8 +21,8 @@ const NOTICE_ACTIONS = {
  * A notice that offers Undo says what was done, and then where the previous run is saved. A small viewport shows only
  * the first sentence.
  */
-function NoticeText({ notice: { text, offers } }: { readonly notice: Notice }) {
-  const end = !useMediaQuery(LARGE_VIEWPORT) && offers === "undo" ? text.search(/\. [A-Z]/) + 1 : 0;
+function NoticeText({ notice: { text, action } }: { readonly notice: Notice }) {
+  const end = !useMediaQuery(LARGE_VIEWPORT) && action === "undo" ? text.search(/\. [A-Z]/) + 1 : 0;
   if (end === 0) return <p>{text}</p>;
   return (
     <p>
@@ -39,19 +39,19 @@ export function NoticeCard() {
   const [isRead, setRead] = useState(false);
   useRootAttribute("notice", notice === undefined ? undefined : "");
   // The script has already ended by itself, so the offer to end it is no longer valid.
-  const isOutdated = useView(({ travelled }) => notice?.offers === "endScript" && travelled.scriptEnd === undefined);
+  const isOutdated = useView(({ extent }) => notice?.action === "endScript" && extent.scriptEnd === undefined);
   useEffect(() => {
     if (isOutdated) dismiss();
   }, [isOutdated, dismiss]);
   useEffect(() => {
     // The browser reports no event when a message disappears below the pointer.
     if (notice === undefined) setRead(false);
-    if (notice === undefined || notice.stays || isRead) return undefined;
+    if (notice === undefined || notice.isSticky || isRead) return undefined;
     const timer = setTimeout(dismiss, NOTICE_DURATION_MS);
     return () => clearTimeout(timer);
   }, [notice, isRead, dismiss]);
   if (notice === undefined) return null;
-  const offer = notice.offers === undefined ? undefined : NOTICE_ACTIONS[notice.offers];
+  const offer = notice.action === undefined ? undefined : NOTICE_ACTIONS[notice.action];
   return (
     <div
       className="card row gap-3 box pad-y-1 pad-x-2"

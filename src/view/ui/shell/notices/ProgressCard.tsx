@@ -9,18 +9,18 @@ interface ProgressCardProps {
   /** A name such as "Computing a run". Screen readers announce only this, not each step of the progress. */
   readonly name: string;
   /** The first word of the visible text. */
-  readonly lead: string;
-  readonly words: string;
-  readonly done: number;
+  readonly verb: string;
+  readonly text: string;
+  readonly completed: number;
   readonly total: number;
   /** The name of the progress bar for screen readers. */
-  readonly measure: string;
+  readonly progressLabel: string;
   /** The button that cancels the computation. */
   readonly children: ReactNode;
 }
 
 /** A card with the progress of a long computation as text and as a bar, with a button that cancels it. */
-export function ProgressCard({ name, lead, words, done, total, measure, children }: ProgressCardProps) {
+export function ProgressCard({ name, verb, text, completed, total, progressLabel, children }: ProgressCardProps) {
   return (
     <section className="card opening row gap-3 box pad-y-1 pad-x-2" aria-label={name}>
       <p className="only-read" role="status">
@@ -28,9 +28,9 @@ export function ProgressCard({ name, lead, words, done, total, measure, children
       </p>
       <div className="grow">
         <p aria-hidden="true">
-          {lead} {words}
+          {verb} {text}
         </p>
-        <progress className="wide block" max={Math.max(1, total)} value={done} aria-label={measure} />
+        <progress className="wide block" max={Math.max(1, total)} value={completed} aria-label={progressLabel} />
       </div>
       {children}
     </section>
@@ -40,17 +40,17 @@ export function ProgressCard({ name, lead, words, done, total, measure, children
 /** The card with the progress of a run that is being computed before it opens; empty otherwise. */
 export function RunLoadingCard() {
   const services = useServices();
-  const progress = useView((state) => state.opening);
+  const progress = useView((state) => state.loadProgress);
   if (progress === undefined) return null;
-  const { reached, end } = progress;
-  const text = `${formatElapsed(reached)} of ${formatElapsed(end)}`;
+  const { reachedAt, end } = progress;
+  const text = `${formatElapsed(reachedAt)} of ${formatElapsed(end)}`;
   return (
     <ProgressCard
       name="Computing a run"
-      lead="Computing"
-      measure="Computation progress"
-      words={text}
-      done={reached}
+      verb="Computing"
+      progressLabel="Computation progress"
+      text={text}
+      completed={reachedAt}
       total={end}
     >
       <Button onClick={() => void notifyOnError(services, () => services.session.cancelOpening())}>Cancel</Button>

@@ -8,11 +8,11 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 /** Clicking the badge stops the faults. */
 export function RandomFaultsBadge() {
   const services = useServices();
-  const gameDay = useView((state) => state.gameDay);
+  const gameDay = useView((state) => state.randomFaults);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (gameDay === undefined) return null;
-  const { plan, struck } = gameDay;
-  const description = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}`;
+  const { plan, faultCount } = gameDay;
+  const description = `${faultCount} so far: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}`;
   return (
     <button
       type="button"

@@ -11,7 +11,7 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 export function RewindBanner() {
   const services = useServices();
   const shownViolation = useView((state) => state.shownViolation);
-  const isAtViolation = useView((state) => state.virtualNow === state.shownViolation?.at && !state.playing);
+  const isAtViolation = useView((state) => state.virtualNow === state.shownViolation?.at && !state.isPlaying);
   const message = useView(
     ({ verdicts, shownViolation: violation }) => verdicts.find(({ name }) => name === violation?.verdict)?.message,
   );
@@ -27,7 +27,7 @@ export function RewindBanner() {
       <div className="spreads">
         <h2 id="look-back-title">
           {isAtViolation ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
-          {describeGuarantee(verdict).promise.replace(/\.$/, "")}”
+          {describeGuarantee(verdict).guarantee.replace(/\.$/, "")}”
         </h2>
         <p className="small quiet">{message || shownViolation.message}</p>
       </div>

@@ -15,8 +15,8 @@ const IndexingCard = lazyComponent("The indexing progress", () => import("./Inde
 export function StageCards() {
   const showsViolation = useView((state) => state.shownViolation !== undefined);
   const hasNotice = useView((state) => state.notice !== undefined);
-  const isOpening = useView((state) => state.opening !== undefined);
-  const isIndexing = useView((state) => state.indexing !== undefined);
+  const isOpening = useView((state) => state.loadProgress !== undefined);
+  const isIndexing = useView((state) => state.indexProgress !== undefined);
   const isLesson = useView(hasLessonText);
   const hidesScenario = useView((state) => isPageView(state.view) || isWatchingDrillRun(state));
   const isFree = !showsViolation && !isOpening && !isIndexing;

@@ -24,7 +24,7 @@ function selectItemsKey(state: ViewState): string {
     ACTIONS.map((action) => getUnavailableReason(action, state)),
     state.replicas.map(({ alive, role, membership, conditions }) => [alive, role, membership, conditions]),
     state.sharded?.machines.map(({ isUp }) => isUp),
-    state.cuts,
+    state.disconnectedLinks,
   ]);
 }
 
@@ -35,17 +35,17 @@ interface ResultProps {
 
 function Result({ match, onChoose }: ResultProps) {
   const { item, synonym } = match;
-  const { title, description, unavailable, badge } = item;
+  const { title, description, unavailableReason, badge } = item;
   return (
     <Autocomplete.Item
       className="menu-item palette-item"
       value={match}
-      disabled={unavailable !== undefined}
+      disabled={unavailableReason !== undefined}
       onClick={() => onChoose(item)}
     >
       <span className="palette-title">{title}</span>{" "}
       <span className="palette-description small">
-        {unavailable === undefined ? description : `Unavailable. ${unavailable}`}
+        {unavailableReason === undefined ? description : `Unavailable. ${unavailableReason}`}
       </span>{" "}
       {synonym === undefined || synonym === badge || synonym === description ? null : (
         <span className="small frame unbroken pad-x-2">{synonym}</span>
@@ -70,7 +70,7 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
   const results = useMemo(() => searchPalette(groups, query), [groups, query]);
   const count = results.reduce((sum, { items }) => sum + items.length, 0);
   const choose = (item: PaletteItem | undefined) => {
-    if (item === undefined || item.unavailable !== undefined) return;
+    if (item === undefined || item.unavailableReason !== undefined) return;
     returnsFocus.current = item.takesFocus !== true;
     onClose();
     // Let the dialog return the focus first, because the action may move it elsewhere.
@@ -82,7 +82,7 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
     // Write to the DOM too, because the next keystroke may arrive before React renders.
     currentTarget.value = typed.text;
     setQuery(typed.text);
-    if (typed.isSent) choose(searchPalette(groups, typed.text)[0]?.items[0]?.item);
+    if (typed.isSubmitted) choose(searchPalette(groups, typed.text)[0]?.items[0]?.item);
   };
   return (
     <Dialog.Root open onOpenChange={(isOpen) => isOpen || onClose()}>

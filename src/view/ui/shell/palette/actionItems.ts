@@ -35,7 +35,7 @@ function buildRegisteredItems(action: Action, state: ViewState): readonly Palett
       title: getActionName(action, state),
       ...action.help,
       badge: action.key === undefined || showsSlides(state) ? undefined : formatShortcut(action.key),
-      unavailable: getUnavailableReason(action, state),
+      unavailableReason: getUnavailableReason(action, state),
       perform: (services) => performAction(action, services),
     },
   ];
@@ -60,7 +60,7 @@ export function buildSearchPairItem(state: ViewState): PaletteItem {
     title: "One search on two replicas",
     description: "Draw the path and the results of each search",
     synonyms: ["compare replicas", "side by side", "HNSW", "index", "disagree"],
-    unavailable:
+    unavailableReason:
       pair === undefined
         ? "This needs two replicas. With shards, open a shard first."
         : isLessonOpen(state)
@@ -84,7 +84,7 @@ function formatTitle(path: readonly MenuEntry[], target: string | undefined): st
 }
 
 function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuEntry[] = []): readonly PaletteItem[] {
-  const { id, note, unavailable, perform, choices = [] } = entry;
+  const { id, note, unavailableReason, perform, choices = [] } = entry;
   // Healing affects the whole network, and is already a registered action.
   if (id === "heal") return [];
   const path = [...parents, entry];
@@ -97,7 +97,7 @@ function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuE
       description: note ?? description,
       synonyms,
       family: target && id,
-      unavailable,
+      unavailableReason,
       perform,
     },
   ];
@@ -121,7 +121,7 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
             shownName(replica.replicaId),
           );
         })
-        .toSorted((a, b) => Number(a.unavailable !== undefined) - Number(b.unavailable !== undefined)),
+        .toSorted((a, b) => Number(a.unavailableReason !== undefined) - Number(b.unavailableReason !== undefined)),
     ];
   }
   const warning = rollingRestartWarning(sharded);
@@ -155,6 +155,6 @@ export function buildActionItems(state: ViewState, frame: Frame | undefined): re
   const fromMenus = [...buildMenuItems(state, frame), ...buildRegionItems(state), ...buildControllerItems(state)];
   return [
     ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),
-    ...fromMenus.map((item) => ({ ...item, unavailable: unavailable ?? item.unavailable })),
+    ...fromMenus.map((item) => ({ ...item, unavailableReason: unavailable ?? item.unavailableReason })),
   ];
 }

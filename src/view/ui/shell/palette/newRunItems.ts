@@ -10,14 +10,14 @@ import { actionById } from "../../shared/actions/actions.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
 export function buildDatabaseItems(state: ViewState): readonly PaletteItem[] {
-  const unavailable = getUnavailableReason(actionById("cluster"), state);
+  const unavailableReason = getUnavailableReason(actionById("cluster"), state);
   return [
     ...PRESETS.map(
       (preset): PaletteItem => ({
         title: preset.title,
         description: `Start a new run. ${presetLabel(preset)}.`,
         synonyms: [...preset.keywords, "database", "preset"],
-        unavailable,
+        unavailableReason,
         perform: (services) => startPreset(services, preset),
       }),
     ),
@@ -27,7 +27,7 @@ export function buildDatabaseItems(state: ViewState): readonly PaletteItem[] {
         description: reason,
         synonyms: ["database"],
         badge: "No preset",
-        unavailable,
+        unavailableReason,
         perform: actionById("cluster").perform,
       }),
     ),
@@ -40,7 +40,8 @@ export function buildFailoverItem(state: ViewState): PaletteItem {
     title: isAppointed ? "Fail over by election" : "Fail over by a controller",
     description: "Start a new run with this kind of failover",
     synonyms: isAppointed ? ["Raft"] : ["primary-backup", "in-sync set"],
-    unavailable: getUnavailableReason(actionById("cluster"), state) ?? selectUnsupportedReason(state, "leaderChange"),
+    unavailableReason:
+      getUnavailableReason(actionById("cluster"), state) ?? selectUnsupportedReason(state, "leaderChange"),
     perform: (services) => setFailover(services, isAppointed ? "election" : "controller"),
   };
 }

@@ -6,7 +6,7 @@ export interface PaletteItem extends Searchable {
   /** A keyboard shortcut, or a label such as "Lesson 7". */
   readonly badge?: string | undefined;
   /** Why the item cannot be used now. Undefined if it can. */
-  readonly unavailable?: string | undefined;
+  readonly unavailableReason?: string | undefined;
   /** Shared by items that do the same thing to different replicas or machines. */
   readonly family?: string | undefined;
   /** True for lessons, where Enter must advance the lesson rather than press the button that opened the palette. */

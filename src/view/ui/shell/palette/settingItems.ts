@@ -125,7 +125,7 @@ export function buildSettingItems(state: ViewState): readonly PaletteItem[] {
     title,
     description,
     synonyms,
-    unavailable: getUnavailableReason(needs, state),
+    unavailableReason: getUnavailableReason(needs, state),
     perform: ({ store }) => store.getState().openSetting(title),
   }));
 }

@@ -101,7 +101,13 @@ export function SidePanel(): ReactNode {
         <div className="panel-content" hidden={isCovered}>
           <div className="panel-title row fixed line-below">
             <h2 className="only-read">{title}</h2>
-            <PopupButton className="large" kind="quiet" name={`${title}: switch panel`} opens="menu" popup={PanelMenu}>
+            <PopupButton
+              className="large"
+              kind="quiet"
+              name={`${title}: switch panel`}
+              popupKind="menu"
+              popup={PanelMenu}
+            >
               {title}
               <ChevronDown size="1em" aria-hidden="true" />
             </PopupButton>

@@ -54,7 +54,7 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
   // In a puzzle, a preset might be the solution.
   const presets = isPuzzle ? [] : listPresets(ids);
   const suggestedIds =
-    sharded.cuts.length > 0 ? findPartitionSides(sharded).slice(1).flat() : (presets[0]?.machines ?? []);
+    sharded.disconnectedLinks.length > 0 ? findPartitionSides(sharded).slice(1).flat() : (presets[0]?.machines ?? []);
   // The cluster can change while the form is open.
   const isolatedIds = (chosenMachines ?? suggestedIds).filter((id) => ids.includes(id));
   const isolatedParts = chosenParts ?? (controller?.fault === "isolated" ? parts : []);
@@ -95,13 +95,13 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
   const writableShards = sides.flatMap(findWritable);
   const splitShards = writableShards.filter((name, index) => writableShards.indexOf(name) < index);
   const split = sharded.shards.map((_, shard) => shardName(shard)).filter((name) => !writableShards.includes(name));
-  const cuts = [...isolatedIds, ...controllerOn(isolatedIds)].flatMap((from) =>
+  const disconnectedLinks = [...isolatedIds, ...controllerOn(isolatedIds)].flatMap((from) =>
     [...rest, ...controllerOn(rest)].map((to) => ({ from, to })),
   );
   // The grid marks the side without the controller, or else the smaller side, as isolated. That may not be the
   // selected side. Existing partitions can change the sides.
-  const [largest = []] = findPartitionSides({ machines: sharded.machines, cuts });
-  const markedIds = sharded.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
+  const [largest = []] = findPartitionSides({ machines: sharded.machines, disconnectedLinks });
+  const markedIds = sharded.disconnectedLinks.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
   const forecast = [
     ...sides.map(describeSide),
     ...(split.length > 0 ? [`${wording.neither} ${formatList(split)}.`] : []),
@@ -121,7 +121,7 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
         ...withAttachedClients(side, clientIds, sharded),
         ...withParts(side).slice(side.length),
       ])}
-      outlook={forecast}
+      forecast={forecast}
     >
       {presets.length === 0 ? null : (
         <fieldset className="buttons">

@@ -16,13 +16,13 @@ interface LayoutProps extends PartitionFormProps {
   /** The chosen sides. A partition needs at least two. */
   readonly groups: readonly (readonly Address[])[];
   /** Sentences that say what each side could still do. */
-  readonly outlook: readonly string[];
+  readonly forecast: readonly string[];
   /** The controls that choose the sides. */
   readonly children: ReactNode;
 }
 
 /** The layout and buttons shared by the partition forms for single and sharded clusters. */
-export function PartitionFormLayout({ groups, outlook, confirmButton, onClose, children }: LayoutProps): ReactNode {
+export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, children }: LayoutProps): ReactNode {
   const services = useServices();
   const isOneGroup = groups.length < 2;
   const apply = async (): Promise<void> => {
@@ -36,7 +36,7 @@ export function PartitionFormLayout({ groups, outlook, confirmButton, onClose, c
           {isOneGroup ? (
             <FieldError>A partition needs at least two sides.</FieldError>
           ) : (
-            outlook.map((sentence) => <p key={sentence}>{sentence}</p>)
+            forecast.map((sentence) => <p key={sentence}>{sentence}</p>)
           )}
         </div>
       </div>

@@ -90,7 +90,7 @@ function describeMember(address: Address, { replicas, clients, controller, metad
   const ownMember = listOwnMembers(controller?.group).find((member) => member.address === address);
   if (ownMember !== undefined) return ownMember.status;
   const client = clients.find(({ clientId }) => clientId === address);
-  if (client !== undefined) return `near ${shownName(client.home)}`;
+  if (client !== undefined) return `near ${shownName(client.homeReplica)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
   if (replica?.membership === "removed") return "removed";
   if (replica === undefined || !replica.alive) return "down";
@@ -166,7 +166,7 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
     <PartitionFormLayout
       {...props}
       groups={groups}
-      outlook={
+      forecast={
         cluster === undefined || isPuzzle
           ? []
           : groups.map((group) =>
@@ -196,7 +196,7 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
         <summary className="target">Choose each side</summary>
         <p className="quiet small">
           No messages pass between sides until you heal the network.
-          {controller?.group && 2 * controller.group.needed > controller.group.members.length
+          {controller?.group && 2 * controller.group.majoritySize > controller.group.members.length
             ? " The controller works only where a majority of its members is."
             : ""}
         </p>

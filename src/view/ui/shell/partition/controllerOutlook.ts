@@ -6,7 +6,7 @@ import type { ClusterConfig } from "../../../../model/protocol/config/config.ts"
 import { minFollowersOf } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
-import { supposeController } from "../../../../model/protocol/controller/controllerPrediction.ts";
+import { predictController } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import { mayDropFollowers, quorumRulesAmong } from "../../../../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
@@ -31,7 +31,7 @@ function describeMinFollowers(config: ClusterConfig): string {
 }
 
 function describeConnectedSide({ config, members, onSide, controller }: SideFacts): string {
-  const { running, storing } = classifyVoters(onSide);
+  const { running, storingIds } = classifyVoters(onSide);
   const { leader, inSync } = controller.assignment;
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller });
   const tooFewText =
@@ -39,14 +39,14 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
       ? describeMinFollowers(config)
       : `writes stop, because the in-sync set needs ${plural(countGuaranteedCopies(config), "replica")}`;
   if (running.includes(leader) && inSync.includes(leader)) {
-    if (!rules.canAcknowledge(leader, running, storing)) return tooFewText;
-    const missing = inSync.filter((id) => !storing.includes(id));
+    if (!rules.canAcknowledge(leader, running, storingIds)) return tooFewText;
+    const missing = inSync.filter((id) => !storingIds.includes(id));
     return missing.length === 0
       ? `writes continue on ${shownName(leader)}`
       : `writes resume once ${formatNames(missing)} ${missing.length === 1 ? "has" : "have"} left the in-sync set`;
   }
   // A replica that rejects replicated writes still stores its own as the leader.
-  const successors = running.filter((id) => rules.canFailOver(id, running, [id, ...storing]));
+  const successors = running.filter((id) => rules.canFailOver(id, running, [id, ...storingIds]));
   const isLeaderSilent =
     !running.includes(leader) && members.some(({ replicaId, alive }) => replicaId === leader && alive);
   if (successors.length > 0 && isLeaderSilent && config.controller?.client === "sticky")
@@ -59,7 +59,7 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
 }
 
 function describeDisconnectedSide({ config, members, onSide, controller }: SideFacts): string {
-  const { running, storing } = classifyVoters(onSide);
+  const { running, storingIds } = classifyVoters(onSide);
   const leader = findLeaders(onSide).find(({ replicaId }) => running.includes(replicaId));
   const condition = conditionOf(controller);
   const causeText =
@@ -71,11 +71,11 @@ function describeDisconnectedSide({ config, members, onSide, controller }: SideF
   const name = shownName(replicaId);
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
   if (running.length <= minFollowersOf(config)) return describeMinFollowers(config);
-  const mustDrop = !rules.canAcknowledge(replicaId, running, storing);
+  const mustDrop = !rules.canAcknowledge(replicaId, running, storingIds);
   const predictedRules = quorumRulesAmong(config, listReplicaIds(members), { controller });
-  if (mustDrop && !(mayDropFollowers(config) && predictedRules.canAcknowledge(replicaId, running, storing)))
+  if (mustDrop && !(mayDropFollowers(config) && predictedRules.canAcknowledge(replicaId, running, storingIds)))
     return `writes stop, because ${name} cannot change the in-sync set ${causeText}`;
-  if (!rules.canKeepLeading(storing, replicaId)) return `writes stop when ${name}’s lease expires`;
+  if (!rules.canKeepLeading(storingIds, replicaId)) return `writes stop when ${name}’s lease expires`;
   const hasRivalLeader = classifyVoters(members).running.some(
     (id) => controller.connected.includes(id) && controller.eligible.includes(id),
   );
@@ -96,7 +96,7 @@ export function describeControlledSide(
   const onSide = members.filter(({ replicaId }) => group.includes(replicaId));
   if (classifyVoters(onSide).running.length === 0) return `${names}: no replica on this side can lead.`;
   if (!group.some(isClient)) return `${names}: no client is on this side, so no writes arrive.`;
-  const controllerAfter = supposeController(controller, replicaIds(Math.max(...listReplicaIds(replicas))), { groups });
+  const controllerAfter = predictController(controller, replicaIds(Math.max(...listReplicaIds(replicas))), { groups });
   const facts = { config, members, onSide, controller: controllerAfter };
   return `${names}: ${controllerAfter.connected.some((id) => group.includes(id)) ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;
 }

@@ -5,7 +5,7 @@ import { type Address, isClient, type ReplicaId, replicaId } from "../../../../b
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import { usesRegionalQuorums } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { listMemberMachines } from "../../../../model/protocol/controller/controllerMembers.ts";
-import { supposeController, supposeMetadata } from "../../../../model/protocol/controller/controllerPrediction.ts";
+import { predictController, predictMetadata } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import type { ShardFrame } from "../../../../model/protocol/frame.ts";
 import {
   canSustainWrites,
@@ -21,20 +21,24 @@ import { formatReplicaNames, formatStageNames } from "../../../narration/storyPh
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 
-type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "quarantined">;
+type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "isQuarantined">;
 
 /** The voters on one side that can take part in a quorum. */
 interface SideVoters {
   readonly running: readonly ReplicaId[];
-  readonly storing: readonly ReplicaId[];
+  readonly storingIds: readonly ReplicaId[];
   readonly leader: ReplicaId | undefined;
 }
 
 export function classifyVoters(voters: readonly Voter[]): SideVoters {
-  const running = voters.filter(({ alive, conditions, quarantined }) => alive && !conditions.paused && !quarantined);
+  const running = voters.filter(
+    ({ alive, conditions, isQuarantined }) => alive && !conditions.paused && !isQuarantined,
+  );
   return {
     running: listReplicaIds(running),
-    storing: listReplicaIds(running.filter(({ role, conditions }) => role === "leader" || !conditions.refusesWrites)),
+    storingIds: listReplicaIds(
+      running.filter(({ role, conditions }) => role === "leader" || !conditions.refusesWrites),
+    ),
     leader: running.find(({ role }) => role === "leader")?.replicaId,
   };
 }
@@ -42,8 +46,8 @@ export function classifyVoters(voters: readonly Voter[]): SideVoters {
 /** Returns a phrase that follows the names of the side's members. */
 type DescribeSide = (config: ClusterConfig, rules: QuorumRules, side: SideVoters, hasClient: boolean) => string;
 
-const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing, leader }, hasClient) => {
-  const canAcknowledge = running.some((id) => rules.canAcknowledge(id, running, storing));
+const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storingIds, leader }, hasClient) => {
+  const canAcknowledge = running.some((id) => rules.canAcknowledge(id, running, storingIds));
   if (meetsQuorum(rules.electionQuorum(), running)) {
     return canAcknowledge
       ? "can elect a leader and acknowledge writes"
@@ -52,28 +56,28 @@ const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing
   if (!canAcknowledge) return "can neither elect a leader nor acknowledge writes";
   if (leader === undefined) return "cannot elect a leader, so writes stop";
   const name = shownName(leader);
-  if (!rules.canKeepLeading(storing)) return `cannot elect a leader, and ${name} will step down, so writes stop`;
+  if (!rules.canKeepLeading(storingIds)) return `cannot elect a leader, and ${name} will step down, so writes stop`;
   if (!hasClient) return `cannot elect a leader, but ${name} still acts as leader, with no clients`;
   return `cannot elect a leader, but ${name} still acknowledges writes${mayDegrade(config) ? " in degraded mode" : ""}`;
 };
 
-const describeLeaderlessSide: DescribeSide = (config, rules, { running, storing }) => {
+const describeLeaderlessSide: DescribeSide = (config, rules, { running, storingIds }) => {
   const describeSize = (size: number): string =>
     `${plural(size, "replica")}${usesRegionalQuorums(config) ? " in one region" : ""}`;
   const canRead = running.some((id) => rules.canRead(id, running));
   const quorumText = `a write needs ${describeSize(config.writeQuorum)}`;
   const needsAnswers = `a search needs ${describeSize(config.readQuorum)}`;
-  const votingMachines = listMemberMachines({ cluster: config }, rules.membershipQuorum()[0]?.among);
+  const votingMachines = listMemberMachines({ cluster: config }, rules.membershipQuorum()[0]?.electorate);
   if (
     config.metadata &&
     running.filter((id) => votingMachines.includes(id)).length < countVotesToElect(votingMachines.length)
   )
     return `${canRead ? "can search, but" : "cannot search, and"} refuses writes without a majority for the metadata`;
-  if (running.some((id) => rules.canAcknowledge(id, running, storing))) {
+  if (running.some((id) => rules.canAcknowledge(id, running, storingIds))) {
     return canRead ? "can write and search" : `can write, but ${needsAnswers}`;
   }
   if (canRead) return `can search, but ${quorumText}`;
-  return running.some((id) => meetsQuorum(rules.writeQuorum(id, storing), storing))
+  return running.some((id) => meetsQuorum(rules.writeQuorum(id, storingIds), storingIds))
     ? `can neither write nor search, since both need ${describeSize(config.readQuorum)}`
     : `can neither write nor search, since ${quorumText} and ${needsAnswers}`;
 };
@@ -84,13 +88,13 @@ const DESCRIBERS: Readonly<Record<ClusterKind, DescribeSide>> = {
 };
 
 /** Notes such as "r2 down" on the voters that do not count in full. */
-function listImpairments(voters: readonly ReplicaSummary[], { running, storing }: SideVoters): readonly string[] {
+function listImpairments(voters: readonly ReplicaSummary[], { running, storingIds }: SideVoters): readonly string[] {
   const note = (state: string, matches: (voter: ReplicaSummary) => boolean): readonly string[] =>
     voters.some(matches) ? [`${formatReplicaNames(voters.filter(matches))} ${state}`] : [];
   return [
     ...note("down", ({ alive }) => !alive),
     ...note("not responding", ({ alive, replicaId: id }) => alive && !running.includes(id)),
-    ...note("refusing writes", ({ replicaId: id }) => running.includes(id) && !storing.includes(id)),
+    ...note("refusing writes", ({ replicaId: id }) => running.includes(id) && !storingIds.includes(id)),
   ];
 }
 
@@ -118,20 +122,20 @@ export function describePartitionSide(
 /** The names of the shards that would keep acknowledging writes if this side were separated from the rest. */
 export function findWritableShards(
   config: ClusterConfig,
-  shards: readonly Pick<ShardFrame, "copies" | "controller" | "metadata">[],
+  shards: readonly Pick<ShardFrame, "replicas" | "controller" | "metadata">[],
   side: readonly Address[],
 ): readonly string[] {
-  return shards.flatMap(({ copies, controller, metadata }, shard) => {
+  return shards.flatMap(({ replicas, controller, metadata }, shard) => {
     const voters = filterVoters(
-      copies.map((replica, slot) => ({ ...replica.status, ...replica, replicaId: replicaId(slot + 1) })),
+      replicas.map((replica, slot) => ({ ...replica.status, ...replica, replicaId: replicaId(slot + 1) })),
     );
     const onSide = voters.filter(({ machine }) => machine !== undefined && side.includes(machine));
-    const { running, storing, leader } = classifyVoters(onSide);
+    const { running, storingIds, leader } = classifyVoters(onSide);
     const controllerAfter =
       controller &&
-      supposeController(
+      predictController(
         controller,
-        copies.map(({ machine }) => machine),
+        replicas.map(({ machine }) => machine),
         { groups: [side] },
       );
     const connected = running.filter((id) => controllerAfter?.connected.includes(id));
@@ -139,9 +143,9 @@ export function findWritableShards(
       controller: controllerAfter && { ...controllerAfter, connected },
       metadata:
         metadata &&
-        supposeMetadata(
+        predictMetadata(
           metadata,
-          copies.map(({ machine }) => machine),
+          replicas.map(({ machine }) => machine),
           { groups: [side] },
         ),
     });
@@ -150,6 +154,6 @@ export function findWritableShards(
     if (config.controller?.client === "sticky" && appointee?.alive && !onSide.includes(appointee)) return [];
     // A replaced leader steps down when it hears from the controller.
     const isDeposed = connected.length > 0 && leader !== controller?.assignment.leader;
-    return canSustainWrites(rules, running, isDeposed ? undefined : leader, storing) ? [shardName(shard)] : [];
+    return canSustainWrites(rules, running, isDeposed ? undefined : leader, storingIds) ? [shardName(shard)] : [];
   });
 }

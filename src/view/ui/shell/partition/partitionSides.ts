@@ -63,7 +63,7 @@ export function groupsToSides(groups: readonly (readonly Address[])[], members: 
       // A frame's groups do not list the members, so each joins a machine that it reaches.
       const hostReplica = members.controller?.group?.members.find(
         (member) => member.address === address && !isReplica(address),
-      )?.reaches[0];
+      )?.reachableMachines[0];
       const index = groups.findIndex((group) =>
         group.includes(groups.flat().includes(address) ? address : (hostReplica ?? address)),
       );
@@ -74,9 +74,9 @@ export function groupsToSides(groups: readonly (readonly Address[])[], members: 
 
 /** When a replica changes sides, moves the local clients that were on its side along with it. */
 export function moveClientsWithReplicas(previous: Sides, next: Sides, { clients }: Participants): Sides {
-  const movedClients = clients.flatMap(({ clientId, home }): (readonly [Address, Side])[] => {
-    const side = next.get(home);
-    const followsHome = side !== previous.get(home) && previous.get(clientId) === previous.get(home);
+  const movedClients = clients.flatMap(({ clientId, homeReplica }): (readonly [Address, Side])[] => {
+    const side = next.get(homeReplica);
+    const followsHome = side !== previous.get(homeReplica) && previous.get(clientId) === previous.get(homeReplica);
     return side !== undefined && followsHome ? [[clientId, side]] : [];
   });
   return new Map([...next, ...movedClients]);
@@ -96,7 +96,7 @@ export function fitSidesToMembers(sides: Sides, members: Participants): Sides {
   const [largest = "A"] = SIDES.toSorted((a, b) => countReplicasOn(b) - countReplicasOn(a));
   return new Map(
     listParticipantAddresses(members).map((address): [Address, Side] => {
-      const homeId = members.clients.find(({ clientId }) => clientId === address)?.home;
+      const homeId = members.clients.find(({ clientId }) => clientId === address)?.homeReplica;
       return [address, sides.get(address) ?? sides.get(homeId ?? address) ?? largest];
     }),
   );
@@ -123,7 +123,8 @@ export function buildPartitionPresets(members: Participants): readonly Partition
   const leaderName = hasNoLeader && leader !== undefined ? shownName(leader) : "Leader";
   const total = filterVoters(members.replicas).length;
   const isLeader = (address: Address) => address === leader;
-  const homeOf = (address: Address) => members.clients.find(({ clientId }) => clientId === address)?.home ?? address;
+  const homeOf = (address: Address) =>
+    members.clients.find(({ clientId }) => clientId === address)?.homeReplica ?? address;
   const splitByHome = (isOnSideA: (address: Address) => boolean) =>
     splitInTwo(members, (address) => isOnSideA(homeOf(address)));
   // With an odd number of voters, this would repeat "Halves".
@@ -159,7 +160,7 @@ function isolateAll({ replicas, clients, controller }: Participants): Sides {
   return new Map([
     ...replicas.map(({ replicaId }): [Address, Side] => [replicaId, sideOf(replicaId)]),
     ...listControllerParts(controller).map((part): [Address, Side] => [part, SIDES[replicas.length] ?? "I"]),
-    ...clients.map(({ clientId, home }): [Address, Side] => [clientId, sideOf(home)]),
+    ...clients.map(({ clientId, homeReplica }): [Address, Side] => [clientId, sideOf(homeReplica)]),
   ]);
 }
 
@@ -204,9 +205,9 @@ function separateLeader(members: Participants, leader: ReplicaId | undefined, si
     voters.filter((_, slot) => (slot - leaderIndex + offset + voters.length) % voters.length < size),
   );
   const listLocal = (arc: readonly ReplicaId[]): readonly ClientSummary[] =>
-    clients.filter(({ home }) => arc.includes(home));
+    clients.filter(({ homeReplica }) => arc.includes(homeReplica));
   const countMovedClients = (arc: readonly ReplicaId[]): number => Math.abs(listLocal(arc).length - 1);
   const [side = []] = arcs.sort((a, b) => countMovedClients(a) - countMovedClients(b));
-  const client = clients.find(({ home }) => home === leader) ?? listLocal(side)[0] ?? clients[0];
+  const client = clients.find(({ homeReplica }) => homeReplica === leader) ?? listLocal(side)[0] ?? clients[0];
   return splitInTwo(members, (address) => address === client?.clientId || side.some((id) => id === address));
 }

@@ -27,11 +27,11 @@ function FirstRegionOutage({ run }: { readonly run: RunConfig }) {
 interface PresetTableProps {
   readonly config: RunConfig;
   /** The run that would start with the regions as edited so far; undefined while they are not valid. */
-  readonly planned: RunConfig | undefined;
+  readonly plannedConfig: RunConfig | undefined;
   readonly onChoose: (draft: RegionDraft) => void;
 }
 
-export function PresetTable({ config, planned, onChoose }: PresetTableProps) {
+export function PresetTable({ config, plannedConfig, onChoose }: PresetTableProps) {
   return (
     <table className="facts digits">
       <caption className="only-read">Region presets</caption>
@@ -49,7 +49,7 @@ export function PresetTable({ config, planned, onChoose }: PresetTableProps) {
       <tbody>
         {REGION_PRESETS.map((preset) => {
           const run = applyRegionDraft(config, preset.draft);
-          const isChosen = deepEqual(run, planned);
+          const isChosen = deepEqual(run, plannedConfig);
           return (
             // The whole row can be pressed. WebKit could not place an invisible button over a table row.
             <tr

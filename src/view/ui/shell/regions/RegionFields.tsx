@@ -81,13 +81,15 @@ function Distances({ draft, onChange }: RegionFieldsProps) {
             key={regionPairKey(from, to)}
             range={{ ...ROUND_TRIP_RANGE, label: `${from} – ${to}` }}
             value={getDraftRoundTrip(draft, from, to)}
-            onValue={(value) => onChange({ ...draft, own: { ...draft.own, [regionPairKey(from, to)]: value } })}
+            onValue={(value) =>
+              onChange({ ...draft, overrides: { ...draft.overrides, [regionPairKey(from, to)]: value } })
+            }
           />
         ))}
         <NumberField
           range={{ ...ROUND_TRIP_RANGE, label: "Within a region" }}
-          value={draft.within}
-          onValue={(innerRoundTripMs) => onChange({ ...draft, within: innerRoundTripMs })}
+          value={draft.innerRoundTripMs}
+          onValue={(innerRoundTripMs) => onChange({ ...draft, innerRoundTripMs })}
         />
       </div>
       <p className="note">
@@ -118,7 +120,7 @@ export function RegionFields({ draft, onChange }: RegionFieldsProps) {
         {rows.length < 2 ? null : (
           <SelectField
             label="Initial leader’s region"
-            row
+            isInline
             value={draft.leader}
             choices={rows.map(({ name }) => name)}
             onChoose={(leader) => onChange({ ...draft, leader })}

@@ -21,24 +21,28 @@ import { applyRegionDraft, countDraftReplicas, type RegionDraft, regionDraftFrom
 import { describeRegionOutages, writeLatencyByQuorum } from "./regionTradeOffs.ts";
 
 /** A bar chart of write latency for each value of W. */
-function WriteCosts({ planned }: { readonly planned: RunConfig }) {
-  const costs = writeLatencyByQuorum(planned);
-  const longest = Math.max(...costs.map(({ waits }) => waits), 1);
+function WriteCosts({ plannedConfig }: { readonly plannedConfig: RunConfig }) {
+  const costs = writeLatencyByQuorum(plannedConfig);
+  const longest = Math.max(...costs.map(({ quorumDelay }) => quorumDelay), 1);
   return (
     <Section title="Latency by write quorum">
       <ol className="rows gap-1 quiet digits">
-        {costs.map(({ copies, waits, isNow }) => (
-          <li key={copies} className={isNow ? "row ink strong" : "row"} aria-current={isNow ? "true" : undefined}>
-            <span>W {copies}</span>
-            <progress max={longest} value={waits} aria-hidden="true" />
-            <span>{formatLatency(waits)}</span>
+        {costs.map(({ quorumSize, quorumDelay, isCurrent }) => (
+          <li
+            key={quorumSize}
+            className={isCurrent ? "row ink strong" : "row"}
+            aria-current={isCurrent ? "true" : undefined}
+          >
+            <span>W {quorumSize}</span>
+            <progress max={longest} value={quorumDelay} aria-hidden="true" />
+            <span>{formatLatency(quorumDelay)}</span>
           </li>
         ))}
       </ol>
       <p className="note">
-        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(planned.cluster)].writesAt} to the{" "}
-        {hasController(planned.cluster) ? "furthest in-sync" : "W-th nearest"} replica, not counting the client’s own
-        round trip.
+        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(plannedConfig.cluster)].writesAt} to the{" "}
+        {hasController(plannedConfig.cluster) ? "furthest in-sync" : "W-th nearest"} replica, not counting the client’s
+        own round trip.
       </p>
     </Section>
   );
@@ -48,14 +52,14 @@ function describePlacement({ cluster }: RunConfig): string {
   return cluster.regions.map(({ name, replicas }) => `${formatList(replicas.map(nameOf))} in ${name}`).join(", ");
 }
 
-function TradeOffs({ planned }: { readonly planned: RunConfig }) {
+function TradeOffs({ plannedConfig }: { readonly plannedConfig: RunConfig }) {
   return (
     <>
-      <WriteCosts planned={planned} />
-      {planned.cluster.regions.length === 0 ? null : (
+      <WriteCosts plannedConfig={plannedConfig} />
+      {plannedConfig.cluster.regions.length === 0 ? null : (
         <div role="status">
-          <p>{describePlacement(planned)}.</p>
-          <p>{describeRegionOutages(planned)}</p>
+          <p>{describePlacement(plannedConfig)}.</p>
+          <p>{describeRegionOutages(plannedConfig)}</p>
         </div>
       )}
     </>
@@ -73,14 +77,14 @@ function focusInvalidField(fields: HTMLDetailsElement | null): boolean {
 
 interface RegionsFormProps {
   readonly config: RunConfig;
-  readonly first: RegionDraft;
+  readonly initialDraft: RegionDraft;
 }
 
-function RegionsForm({ config, first }: RegionsFormProps) {
+function RegionsForm({ config, initialDraft }: RegionsFormProps) {
   const services = useServices();
   const close = useCloseDialog();
   const detailsRef = useRef<HTMLDetailsElement>(null);
-  const [draft, setDraft] = useState(first);
+  const [draft, setDraft] = useState(initialDraft);
   const total = countDraftReplicas(draft.rows);
   const isTooMany = total > MAX_INTERFACE_REPLICAS;
   const plannedConfig = isTooMany ? undefined : applyRegionDraft(config, draft);
@@ -94,11 +98,11 @@ function RegionsForm({ config, first }: RegionsFormProps) {
   return (
     <>
       <div className="scrolls dialog-rows rows gap-3">
-        <PresetTable config={config} planned={plannedConfig} onChoose={setDraft} />
+        <PresetTable config={config} plannedConfig={plannedConfig} onChoose={setDraft} />
         {plannedConfig === undefined ? (
           <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
         ) : (
-          <TradeOffs planned={plannedConfig} />
+          <TradeOffs plannedConfig={plannedConfig} />
         )}
         {draft.rows.length === 0 ? null : (
           <details ref={detailsRef}>
@@ -130,7 +134,7 @@ export default function RegionsDialog() {
       {config === undefined || first === undefined ? (
         <p className="note">Regions appear once the run has started.</p>
       ) : (
-        <RegionsForm config={config} first={first} />
+        <RegionsForm config={config} initialDraft={first} />
       )}
     </DialogFrame>
   );

@@ -32,7 +32,7 @@ const ROUND_TRIPS_MS: readonly (readonly number[])[] = [
 export const INTRA_REGION_ROUND_TRIP_MS = 0.3;
 
 /** The measured round trip between two places in milliseconds; undefined for a place that is not in the list. */
-export function pingBetween(from: string, to: string): number | undefined {
+export function measuredRoundTripMs(from: string, to: string): number | undefined {
   const [first = -1, second = -1] = [from, to].map((name) => AWS_REGIONS.indexOf(name)).sort((a, b) => a - b);
   return first < 0 ? undefined : ROUND_TRIPS_MS[first]?.[second - first - 1];
 }

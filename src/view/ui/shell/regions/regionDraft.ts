@@ -1,6 +1,6 @@
 /** The editable region layout of the Regions dialog, and its conversion to and from a run configuration. */
 import { nameOf, type ReplicaId, replicaIds } from "../../../../base/ids.ts";
-import { later, millis, toMillis } from "../../../../base/units.ts";
+import { maxTime, millis, toMillis } from "../../../../base/units.ts";
 import { serializeDuration } from "../../../../data/formats/duration.ts";
 import { buildRunConfig, regionPairKey } from "../../../../data/scenarios/config/buildConfig.ts";
 import { explicitLinkQuality, network as networkForm } from "../../../../data/scenarios/config/networkSchema.ts";
@@ -13,7 +13,7 @@ import { meanLatency } from "../../../../model/protocol/network/latency.ts";
 import { regionRoundTrips } from "../../../../model/protocol/network/roundTrips.ts";
 import { fitController } from "../../../store/controller/fitController.ts";
 import { createPatchedRun } from "../../../store/runInputs.ts";
-import { INTRA_REGION_ROUND_TRIP_MS, pingBetween } from "./awsRoundTrips.ts";
+import { INTRA_REGION_ROUND_TRIP_MS, measuredRoundTripMs } from "./awsRoundTrips.ts";
 
 /** A region with its number of replicas. */
 export interface RegionRow {
@@ -26,9 +26,9 @@ export interface RegionDraft {
   /** The regions; empty if all replicas are in one place. */
   readonly rows: readonly RegionRow[];
   /** The user's round-trip overrides in milliseconds, by {@link regionPairKey}. */
-  readonly own: Readonly<Record<string, number>>;
+  readonly overrides: Readonly<Record<string, number>>;
   /** Round trip in milliseconds between two replicas of one region. */
-  readonly within: number;
+  readonly innerRoundTripMs: number;
   /** The region whose first replica is the leader at the beginning. */
   readonly leader: string;
 }
@@ -39,8 +39,8 @@ export const MAX_DRAFT_REGIONS = 5;
 const DEFAULT_ROUND_TRIP_MS = 100;
 
 /** The round trip between two regions in milliseconds. An override takes precedence over the measured value. */
-export function getDraftRoundTrip({ own }: RegionDraft, from: string, to: string): number {
-  return own[regionPairKey(from, to)] ?? pingBetween(from, to) ?? DEFAULT_ROUND_TRIP_MS;
+export function getDraftRoundTrip({ overrides }: RegionDraft, from: string, to: string): number {
+  return overrides[regionPairKey(from, to)] ?? measuredRoundTripMs(from, to) ?? DEFAULT_ROUND_TRIP_MS;
 }
 
 export function listRegionPairs(rows: readonly RegionRow[]): readonly (readonly [string, string])[] {
@@ -54,7 +54,7 @@ export function countDraftReplicas(rows: readonly RegionRow[]): number {
 /** Creates a draft from [region, replica count] pairs. The leader starts in the first region. */
 export function createRegionDraft(...replicas: readonly (readonly [string, number])[]): RegionDraft {
   const rows = replicas.map(([name, count]) => ({ name, replicas: count }));
-  return { rows, own: {}, within: INTRA_REGION_ROUND_TRIP_MS, leader: rows[0]?.name ?? "" };
+  return { rows, overrides: {}, innerRoundTripMs: INTRA_REGION_ROUND_TRIP_MS, leader: rows[0]?.name ?? "" };
 }
 
 /** The regions of a cluster. Replicas without a region form another one, called "elsewhere". */
@@ -74,8 +74,8 @@ export function regionDraftFromConfig({ cluster, network }: RunConfig, leader: R
   const leaderRegion = regions.find(({ replicas }) => leader !== undefined && replicas.includes(leader)) ?? regions[0];
   return {
     rows: regions.map(({ name, replicas }) => ({ name, replicas: replicas.length })),
-    own: Object.fromEntries(overrides),
-    within: meanRoundTripMs(network.quality),
+    overrides: Object.fromEntries(overrides),
+    innerRoundTripMs: meanRoundTripMs(network.quality),
     leader: leaderRegion?.name ?? "",
   };
 }
@@ -111,10 +111,10 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
   const { replicaCount, controller } = cluster;
   const workload = { ...patchedConfig.workload, clients: Math.max(patchedConfig.workload.clients, rows.length) };
   const { latencyByClass: _, ...quality } = network.quality;
-  const isLatencyUnchanged = meanRoundTripMs(quality) === draft.within;
+  const isLatencyUnchanged = meanRoundTripMs(quality) === draft.innerRoundTripMs;
   const innerLatency = isLatencyUnchanged
     ? quality.latency
-    : ({ kind: "constant", value: millis(draft.within / 2) } as const);
+    : ({ kind: "constant", value: millis(draft.innerRoundTripMs / 2) } as const);
   const latency = rows.length === 0 ? DEFAULT_NETWORK.quality.latency : innerLatency;
   const replicasByRegion = assignReplicas(rows, workload.clients);
   const file = buildRunConfig({
@@ -145,7 +145,11 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
       ...timings,
       // A distant follower must not lag its way out of the in-sync set.
       ...(controller && {
-        controller: { ...controller, region: undefined, maxLag: later(controller.maxLag, timings.electionTimeout.min) },
+        controller: {
+          ...controller,
+          region: undefined,
+          maxLag: maxTime(controller.maxLag, timings.electionTimeout.min),
+        },
       }),
       regions: file.cluster.regions,
       initialLeader: leaderReplicas?.[0],

@@ -19,11 +19,11 @@ import { findFailoverTime } from "../../../../model/protocol/replication/failove
 import { canSustainWrites, quorumRulesOf } from "../../../../model/protocol/replication/quorumRules.ts";
 import { formatList } from "../../../store/format.ts";
 
-/** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */
+/** The write latency (`quorumDelay`) for W = `quorumSize`. `isCurrent` marks the run's current W. */
 interface QuorumLatency {
-  readonly copies: number;
-  readonly waits: Micros;
-  readonly isNow: boolean;
+  readonly quorumSize: number;
+  readonly quorumDelay: Micros;
+  readonly isCurrent: boolean;
 }
 
 function leaderOf({ cluster }: RunConfig): ReplicaId {
@@ -40,15 +40,15 @@ function estimateInSyncLatency(config: RunConfig, writeQuorum: number): Micros {
 export function writeLatencyByQuorum(config: RunConfig): readonly QuorumLatency[] {
   const now = replicasToAcknowledge(config.cluster);
   return replicationDelays(config, leaderOf(config)).map((waits, index) => ({
-    copies: index + 1,
-    waits: hasController(config.cluster) ? estimateInSyncLatency(config, index + 1) : waits,
-    isNow: index + 1 === now,
+    quorumSize: index + 1,
+    quorumDelay: hasController(config.cluster) ? estimateInSyncLatency(config, index + 1) : waits,
+    isCurrent: index + 1 === now,
   }));
 }
 
 /** Write latency at the leader under the run's current settings. */
 export function estimateWriteLatency(config: RunConfig): Micros {
-  return writeLatencyByQuorum(config).find(({ isNow }) => isNow)?.waits ?? ZERO;
+  return writeLatencyByQuorum(config).find(({ isCurrent }) => isCurrent)?.quorumDelay ?? ZERO;
 }
 
 /** True when writes continue after `region` has failed. */

@@ -20,15 +20,15 @@ const FORMATS = ["json", "svg", "png"] as const;
 type Format = (typeof FORMATS)[number];
 
 /** Builds the caption of an exported image. A `file:` URL is left out, because nobody else could open it. */
-function buildCaption({ store }: AppServices, { inputs, place }: RunContent, page: string): Caption {
+function buildCaption({ store }: AppServices, { inputs, moment }: RunContent, page: string): Caption {
   const { scenario, config, view } = store.getState();
   // Compare shows other runs, of which the story would not be true.
   const story = view === "compare" ? undefined : getCurrentStory(store.getState());
   return {
     headline: story?.sentence ?? scenario?.title ?? "",
-    words: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(scenario) ?? ""}`],
+    paragraphs: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(scenario) ?? ""}`],
     facts: [
-      `Replicascope, seed ${inputs.config.seed}, ${formatClock(place.at)}, run ${place.hash ?? ""}`,
+      `Replicascope, seed ${inputs.config.seed}, ${formatClock(moment.at)}, run ${moment.hash ?? ""}`,
       config === undefined ? "" : describeQuorumSettings(config.cluster),
       scenario === undefined || story === undefined ? "" : `“${scenario.title}”`,
     ],
@@ -60,7 +60,7 @@ export function DownloadButtons({
   const save = async (format: Format): Promise<void> => {
     setProblem(undefined);
     try {
-      download(buildExportFileName(content, content.place.at, format), await createFile(format));
+      download(buildExportFileName(content, content.moment.at, format), await createFile(format));
     } catch (error) {
       setProblem(`The file was not saved. ${errorMessage(error)}`);
     }

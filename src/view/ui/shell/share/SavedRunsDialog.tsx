@@ -30,12 +30,12 @@ function useSavedRuns() {
   const [problem, setProblem] = useState<string>();
   /** Why browser storage is unavailable, if it is. */
   const [refusal, setRefusal] = useState<string>();
-  const [complaint, setComplaint] = useState<string>();
+  const [saveError, setComplaint] = useState<string>();
   const refresh = useCallback(async () => {
     try {
       const saver = await getRunSaver(services);
-      setRuns(await saver.others());
-      setComplaint(saver.complaint);
+      setRuns(await saver.listOtherRuns());
+      setComplaint(saver.saveError);
       setProblem(undefined);
       setRefusal(undefined);
     } catch (error) {
@@ -51,7 +51,7 @@ function useSavedRuns() {
       setProblem(errorMessage(error));
     }
   };
-  return { runs, problem, refusal, complaint, change };
+  return { runs, problem, refusal, saveError, change };
 }
 
 type Change = ReturnType<typeof useSavedRuns>["change"];
@@ -113,7 +113,7 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
           Open
         </Button>
         <IconButton name={`Rename ${run.name}`} Icon={Pencil} size={16} onClick={() => setNaming(!isNaming)} />
-        <DeleteButton what={run.name} onDelete={() => void change((saver) => saver.runs.delete(run.id))} />
+        <DeleteButton itemName={run.name} onDelete={() => void change((saver) => saver.runs.delete(run.id))} />
       </div>
     </li>
   );
@@ -123,7 +123,7 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
 export default function SavedRunsDialog() {
   const services = useServices();
   const close = useCloseDialog();
-  const { runs, problem, refusal, complaint, change } = useSavedRuns();
+  const { runs, problem, refusal, saveError, change } = useSavedRuns();
   const last = runs?.find(({ kind }) => kind === "auto");
   const openRun = (run: StoredRunSummary) => {
     close();
@@ -133,7 +133,7 @@ export default function SavedRunsDialog() {
     });
   };
   return (
-    <DialogFrame title="Save or open" description={refusal ?? complaint ?? AUTOSAVE_NOTE} wide>
+    <DialogFrame title="Save or open" description={refusal ?? saveError ?? AUTOSAVE_NOTE} wide>
       {last === undefined ? null : (
         <Button kind="main" onClick={() => openRun(last)}>
           <Play size={16} aria-hidden="true" />

@@ -35,18 +35,18 @@ export function buildEmbedHtml(address: string, title: string): string {
 interface EmbedFieldProps {
   readonly address: string;
   readonly title: string | undefined;
-  readonly opens: string;
+  readonly description: string;
 }
 
-function EmbedField({ address, title, opens }: EmbedFieldProps) {
+function EmbedField({ address, title, description }: EmbedFieldProps) {
   return (
     <LinkField
       label="Embed in your own page (HTML)"
       address={buildEmbedHtml(address, title === undefined ? "Replicascope" : `Replicascope: ${title}`)}
-      note={`An 800×450 player with the cluster and its headline. It opens ${opens}.`}
-      what="text"
-      copies="Copy HTML"
-      isMain={false}
+      note={`An 800×450 player with the cluster and its headline. It opens ${description}.`}
+      contentName="text"
+      buttonLabel="Copy HTML"
+      isPrimary={false}
     />
   );
 }
@@ -91,9 +91,9 @@ type ShareResult = SharedRun | { readonly problem: string };
 function useShareableRun(): ShareResult | undefined {
   const services = useServices();
   const runId = useView((state) => state.runId);
-  const [last, setLast] = useState<{ readonly of: typeof runId; readonly sharing: ShareResult }>();
+  const [last, setLast] = useState<{ readonly runId: typeof runId; readonly result: ShareResult }>();
   useEffect(() => {
-    const setSharing = (result: ShareResult) => setLast({ of: runId, sharing: result });
+    const setSharing = (result: ShareResult) => setLast({ runId, result });
     let shouldResume = false;
     let isCancelled = false;
     const prepare = async () => {
@@ -104,7 +104,7 @@ function useShareableRun(): ShareResult | undefined {
         return;
       }
       // The link opens a paused run.
-      const pausedContent = contentToShare({ ...content, playing: false });
+      const pausedContent = contentToShare({ ...content, isPlaying: false });
       if (!roundTripsExactly(pausedContent)) throw new Error("Part of this run cannot be exported exactly.");
       setSharing({ content: pausedContent, fragment: `#${linkFragment(pausedContent)}` });
     };
@@ -116,14 +116,14 @@ function useShareableRun(): ShareResult | undefined {
       if (shouldResume) void services.session.play();
     };
   }, [services, runId]);
-  return last?.of === runId ? last.sharing : undefined;
+  return last?.runId === runId ? last.result : undefined;
 }
 
 /** Shares the run at its current time as a link, iframe, QR code, file or image. */
 export default function ShareDialog() {
   const shareResult = useShareableRun();
   const scenario = useView((state) => state.scenario);
-  const isOpening = useView((state) => state.opening !== undefined);
+  const isOpening = useView((state) => state.loadProgress !== undefined);
   const [page, setPage] = useState(getPageUrl);
   if (shareResult === undefined || "problem" in shareResult) {
     const waitingText = isOpening
@@ -144,28 +144,32 @@ export default function ShareDialog() {
   return (
     <DialogFrame
       title="Share this moment"
-      description={`The link${embedTarget.isLesson ? " to this moment" : ""} opens the run exactly as it is at ${formatClock(content.place.at)}, ready to continue.`}
+      description={`The link${embedTarget.isLesson ? " to this moment" : ""} opens the run exactly as it is at ${formatClock(content.moment.at)}, ready to continue.`}
       wide
     >
       {embedTarget.isLesson ? (
         <LinkField
-          address={`${page}${embedTarget.rest}`}
+          address={`${page}${embedTarget.urlSuffix}`}
           label={`Link to the ${scenario?.puzzle === undefined ? "lesson" : "puzzle"}`}
-          note={`It opens ${embedTarget.opens}.`}
+          note={`It opens ${embedTarget.description}.`}
         />
       ) : null}
       <LinkField
         address={`${page}${fragment}`}
         label={embedTarget.isLesson ? "Link to this moment" : "Link"}
         note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
-        isMain={!embedTarget.isLesson}
+        isPrimary={!embedTarget.isLesson}
       />
       <DatasetNote dataset={content.inputs.config.workload.dataset} />
       <div className="columns rows gap-4 tops">
         <ShareQrCode page={page} onPage={setPage} target={qrTarget} />
         <div className="rows gap-3">
           {isFile ? null : (
-            <EmbedField address={`${page}${embedTarget.rest}`} title={scenario?.title} opens={embedTarget.opens} />
+            <EmbedField
+              address={`${page}${embedTarget.urlSuffix}`}
+              title={scenario?.title}
+              description={embedTarget.description}
+            />
           )}
           <DownloadButtons content={content} page={page} />
           <p className="note">The file is a scenario. Drop it on this page to open it.</p>
@@ -174,7 +178,7 @@ export default function ShareDialog() {
           )}
         </div>
       </div>
-      <TerminalCommands hash={content.place.hash} />
+      <TerminalCommands hash={content.moment.hash} />
     </DialogFrame>
   );
 }

@@ -112,7 +112,7 @@ interface ShareQrCodeProps {
 
 /** Shows a QR code that opens `target` at the URL `page`, or advice if that URL is unreachable or too long. */
 export function ShareQrCode({ page, onPage, target }: ShareQrCodeProps) {
-  const address = `${page}${target.rest}`;
+  const address = `${page}${target.urlSuffix}`;
   const code = useMemo(() => encodeQrCode(address), [address]);
   const isTyped = page !== getPageUrl();
   if (!isReachableByOthers(page)) {
@@ -143,7 +143,7 @@ export function ShareQrCode({ page, onPage, target }: ShareQrCodeProps) {
   return (
     <div className="rows">
       <Code code={code} address={address} takesFocus={isTyped} />
-      <p className="note">The code opens {target.opens}.</p>
+      <p className="note">The code opens {target.description}.</p>
       {isTyped ? <LinkButton onPress={() => onPage(getPageUrl())}>Use another address</LinkButton> : null}
     </div>
   );

@@ -22,7 +22,7 @@ function VectorsItem({ vectors, onDelete }: VectorsItemProps) {
           {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {dateText}
         </p>
       </div>
-      <DeleteButton what={`the vectors from ${file}`} onDelete={onDelete} />
+      <DeleteButton itemName={`the vectors from ${file}`} onDelete={onDelete} />
     </li>
   );
 }

@@ -63,8 +63,8 @@ async function openLink(services: AppServices, fragment: string, isNew: boolean)
     await openLink(services, fragment, isNew);
   };
   if (!link.ok) {
-    if (link.wanted === undefined) services.store.getState().notify(link.problem);
-    else await openWithVectors(services, { by: "This link", data: link.wanted, goOn: retry });
+    if (link.missingDataset === undefined) services.store.getState().notify(link.problem);
+    else await openWithVectors(services, { sourceName: "This link", data: link.missingDataset, resume: retry });
     return false;
   }
   const scenario = deserializeLesson(link.content, "link");
@@ -111,7 +111,7 @@ function detectRunSource(address: PageLocation): RunSource {
 /** A run that can open directly at startup. {@link openRequestedContent} handles everything else, including errors. */
 export type InitialRun =
   | { readonly kind: "link" | "former"; readonly content: RunContent }
-  | { readonly kind: "query"; readonly asked: RequestedRun }
+  | { readonly kind: "query"; readonly request: RequestedRun }
   | { readonly kind: "lesson"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined };
 
 async function loadAutosave(): Promise<RunContent | undefined> {
@@ -135,7 +135,7 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
       const request = parseUrlQuery(address.search);
       if (request?.kind === "lesson") return request;
       const asked = await resolveRequestedRun(request);
-      return asked && { kind, asked };
+      return asked && { kind, request: asked };
     }
     if (kind === "former") {
       const content = await loadAutosave();
@@ -143,7 +143,7 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
     }
     const link = kind === "link" ? parseLink(getFragment(address)) : undefined;
     // A lesson with questions starts only after the page has loaded.
-    return link?.ok === true && link.content.chapter === undefined
+    return link?.ok === true && link.content.lessonDefinition === undefined
       ? { kind: "link", content: link.content }
       : undefined;
   } catch {
@@ -154,7 +154,7 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
 
 export function getInitialRunInputs(first: InitialRun): RunInputs {
   if (first.kind === "lesson") return first.scenario.inputs;
-  return first.kind === "query" ? first.asked.run.inputs : first.content.inputs;
+  return first.kind === "query" ? first.request.run.inputs : first.content.inputs;
 }
 
 /** Advances the first run to its starting time. Returns false if the user cancels. */
@@ -173,7 +173,7 @@ async function goOnWith(services: AppServices, first: InitialRun): Promise<boole
       store.getState().notify(describeSharedRun(first.content, opened));
     return opened.isOpen;
   }
-  const { run, notice, warning } = first.asked;
+  const { run, notice, warning } = first.request;
   if (!(await session.open(run.inputs, run.at))) return false;
   store.getState().openScenario(run.scenario);
   if (run.scenario !== undefined) await session.setPlaybackRate(run.scenario.speed);
@@ -232,7 +232,7 @@ async function followLink(services: AppServices, saver: RunSaver | undefined): P
     });
   };
   await saver?.autosave();
-  await (saver === undefined ? open() : saver.whileOpening(open));
+  await (saver === undefined ? open() : saver.withAutosavePaused(open));
 }
 
 /** Opens the run that belongs to the current history entry, after Back or Forward. */
@@ -243,10 +243,10 @@ async function returnToEntry(services: AppServices, saver: RunSaver): Promise<vo
   if (id === undefined || id === saver.tab) return;
   const run = await saver.runs.get(id);
   if (run === undefined) throw new Error("That page’s run is no longer saved.");
-  await saver.whileOpening(async () => {
+  await saver.withAutosavePaused(async () => {
     // The browser may be at another entry by now, which the next call handles.
     if (getHistoryAutosaveId() !== id) return;
-    saver.goOnWith(id);
+    saver.continueAutosave(id);
     await openSavedRun(services, saver, run, false);
   });
 }
@@ -262,7 +262,7 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
   });
   // Each queued task reads the current history entry when it runs, so the last navigation wins.
   const queue = new SerialQueue();
-  const next = (task: () => Promise<void>) => void queue.take(() => notifyOnError(services, task));
+  const next = (task: () => Promise<void>) => void queue.enqueue(() => notifyOnError(services, task));
   const onHashChange = (): void => {
     dropOutdatedLink();
     if (isDrillLink(location.hash)) openDrillLink(services);

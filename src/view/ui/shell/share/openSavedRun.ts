@@ -14,9 +14,9 @@ export async function openSavedRun(
 ): Promise<void> {
   const { notify } = services.store.getState();
   try {
-    const content = await saver.read(id);
+    const content = await saver.load(id);
     if (isNew) await saver.autosave();
-    const isOpen = await saver.whileOpening(async () => {
+    const isOpen = await saver.withAutosavePaused(async () => {
       if (isNew) await saver.renew();
       const openedRun = await openRunContent(services, content, isNew);
       // The stored run must not be overwritten by the autosave of the run that stays open.
@@ -26,10 +26,10 @@ export async function openSavedRun(
     if (isOpen && isNew) notify(`Opened “${name}”. Your previous run was saved.`, "undo");
   } catch (error) {
     if (!(error instanceof MissingVectorsError)) throw error;
-    const goOn = async () => {
+    const resume = async () => {
       await notifyOnError(services, () => openSavedRun(services, saver, { id, name }, isNew));
     };
-    const isOpened = await openWithVectors(services, { by: `“${name}”`, data: error.wanted, goOn });
+    const isOpened = await openWithVectors(services, { sourceName: `“${name}”`, data: error.requiredDataset, resume });
     // The stored run must not be overwritten either while a dialog asks for its vectors.
     if (!isOpened && !isNew) await saver.renew();
   }

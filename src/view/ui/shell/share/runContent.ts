@@ -64,19 +64,19 @@ function getPosition(frame: Frame): RunMoment {
 /** Only a paused run is captured with its exact event count and run hash. */
 export async function captureOpenRun({ session, frames, store }: AppServices): Promise<RunContent> {
   const { inputs, at } = await session.inputs();
-  const frame = frames.own;
-  const { playing, playbackRate, scenario, view, searchK, branches, currentBranch } = store.getState();
+  const frame = frames.realFrame;
+  const { isPlaying, playbackRate, scenario, view, searchK, branches, currentBranch } = store.getState();
   const { panel } = store.getState();
   const selected = captureSelection(store.getState());
-  const isAtRest = frame !== undefined && !frame.playing && frame.opening === undefined;
+  const isAtRest = frame !== undefined && !frame.isPlaying && frame.loadProgress === undefined;
   return {
     inputs,
-    place: isAtRest ? getPosition(frame) : { at, events: undefined, hash: undefined },
+    moment: isAtRest ? getPosition(frame) : { at, events: undefined, hash: undefined },
     speed: frame?.playbackRate ?? playbackRate,
-    playing: frame?.playing ?? playing,
+    isPlaying: frame?.isPlaying ?? isPlaying,
     lesson: scenario?.name,
     panel: panel === "search" && store.getState().search.page === "item" ? RESULT_PAGE_NAME : panel,
-    picture: view === "stage" ? undefined : view,
+    view: view === "stage" ? undefined : view,
     ...(selected === undefined ? {} : { selected }),
     ...(searchK === undefined ? {} : { neighbours: searchK }),
     branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
@@ -102,10 +102,10 @@ export function pauseAndCaptureRun(services: AppServices): Promise<{
     if (frame?.preview !== undefined) await session.showPreview(undefined).then(() => waitForFreshFrame(frames));
     // After a wait, only a new frame tells if the run plays.
     if (frames.latest !== frame) await waitForFreshFrame(frames);
-    const { playing } = await waitForFrame(frames, ({ opening }) => opening === undefined);
+    const { isPlaying } = await waitForFrame(frames, ({ loadProgress }) => loadProgress === undefined);
     await session.pause();
     await waitForFreshFrame(frames);
-    return { content: await captureOpenRun(services), wasPlaying: playing };
+    return { content: await captureOpenRun(services), wasPlaying: isPlaying };
   });
 }
 
@@ -122,7 +122,7 @@ async function seekToMoment({ session, frames }: AppServices, moment: RunMoment)
   const seek = (to: SeekDestination): Promise<Frame> => session.seek(to).then(() => waitForFreshFrame(frames));
   const isThere = (frame: Frame): boolean =>
     frame.virtualNow === moment.at && frame.runHash === (moment.hash ?? frame.runHash);
-  let frame = await waitForFrame(frames, ({ opening }) => opening === undefined);
+  let frame = await waitForFrame(frames, ({ loadProgress }) => loadProgress === undefined);
   if (moment.events === undefined || (isThere(frame) && countEvents(frame) === moment.events)) return frame;
   frame = await seek(moment);
   if (!isThere(frame) && frame.sharded !== undefined) frame = await seek({ ...moment, isUnaligned: true });
@@ -143,21 +143,21 @@ export function openRunContent(services: AppServices, content: RunContent, isNew
 
 async function openNow(services: AppServices, content: RunContent, isNew: boolean): Promise<OpenedRun> {
   const { session, frames, store } = services;
-  const { place, speed, reached = place.at } = content;
+  const { moment, speed, furthestAt = moment.at } = content;
   const { scenario: leftLesson } = store.getState();
   const previous = isNew ? await session.inputs() : undefined;
-  const wasPlaying = frames.latest?.playing ?? true;
+  const wasPlaying = frames.latest?.isPlaying ?? true;
   await session.pause();
-  if (!(await session.open(content.inputs, reached))) {
+  if (!(await session.open(content.inputs, furthestAt))) {
     if (wasPlaying) await session.play();
     return { isOpen: false, hash: "unknown" };
   }
   await waitForFreshFrame(frames);
-  if (reached > place.at) {
-    await session.seek(place.at);
+  if (furthestAt > moment.at) {
+    await session.seek(moment.at);
     await waitForFreshFrame(frames);
   }
-  const frame = await seekToMoment(services, place);
+  const frame = await seekToMoment(services, moment);
   if (previous !== undefined) store.getState().recordRunOpened({ ...previous, scenario: leftLesson });
   restoreViewState(services, content);
   await restoreView(services, content, isNew);
@@ -167,16 +167,16 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   if (restored?.left !== undefined) await resumeOpenLesson(services, restored.scenario, restored.left);
   else {
     if (restored !== undefined) store.getState().openScenario(restored.scenario);
-    await (content.playing && content.puzzle === undefined ? session.play() : session.pause());
+    await (content.isPlaying && content.puzzle === undefined ? session.play() : session.pause());
   }
-  if (place.hash === undefined) return { isOpen: true, hash: "unknown" };
-  return { isOpen: true, hash: frame.runHash === place.hash ? "same" : "other" };
+  if (moment.hash === undefined) return { isOpen: true, hash: "unknown" };
+  return { isOpen: true, hash: frame.runHash === moment.hash ? "same" : "other" };
 }
 
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
 async function restoreView(
   services: AppServices,
-  { picture, scene, selected = {} }: RunContent,
+  { view: picture, scene, selected = {} }: RunContent,
   isNew: boolean,
 ): Promise<void> {
   const { store } = services;
@@ -204,8 +204,8 @@ function restoreViewState({ store }: AppServices, content: RunContent): void {
 }
 
 /** The notice for a shared run. An older model is mentioned only if the run may be different now. */
-export function describeSharedRun({ inputs, place }: RunContent, { hash }: OpenedRun): string {
-  const notice = `Opened a shared run at ${formatClock(place.at)}.`;
+export function describeSharedRun({ inputs, moment }: RunContent, { hash }: OpenedRun): string {
+  const notice = `Opened a shared run at ${formatClock(moment.at)}.`;
   const { modelVersion } = inputs;
   if (hash === "same") return `${notice} It matches the original exactly.`;
   if (modelVersion === MODEL_VERSION) {

@@ -40,13 +40,13 @@ export function describeStorageUnavailable(error: unknown): string {
 
 export interface RunSaverPlatform extends TabPlatform {
   /** Requests persistent storage. Resolves to true if the browser grants it. */
-  readonly askToKeep: () => Promise<boolean>;
+  readonly requestPersistence: () => Promise<boolean>;
 }
 
 /** The browser APIs that saving depends on. Tests supply their own. */
 export function createBrowserPlatform(): RunSaverPlatform {
   return {
-    askToKeep: requestPersistentStorage,
+    requestPersistence: requestPersistentStorage,
     storage: createTabIdStorage(),
     locks: globalThis.navigator?.locks,
     freshId: createRandomId,
@@ -56,19 +56,19 @@ export function createBrowserPlatform(): RunSaverPlatform {
 /** Thrown when a saved run needs a vector file that has not been imported. */
 export class MissingVectorsError extends Error {
   override readonly name = "MissingVectorsError";
-  readonly wanted: RequiredDataset;
+  readonly requiredDataset: RequiredDataset;
 
   constructor(message: string, requiredDataset: RequiredDataset) {
     super(message);
-    this.wanted = requiredDataset;
+    this.requiredDataset = requiredDataset;
   }
 }
 
 interface LastWritten {
   readonly config: string;
-  readonly isTouched: boolean;
+  readonly isModified: boolean;
   /** The run, unless it is a lesson. */
-  readonly own: StoredRun | undefined;
+  readonly run: StoredRun | undefined;
 }
 
 /** Backs up the run that a lesson replaces. There is only one such backup. */
@@ -119,7 +119,7 @@ export class RunSaver {
     return this.#tab;
   }
 
-  get complaint(): string | undefined {
+  get saveError(): string | undefined {
     return this.#saveError;
   }
 
@@ -131,7 +131,7 @@ export class RunSaver {
   }
 
   /** Continues the autosave `id`, which this tab had before. */
-  goOnWith(id: string): void {
+  continueAutosave(id: string): void {
     this.#tab = id;
     storeTabId(this.#platform.storage, id);
     this.#lastText = "";
@@ -168,7 +168,7 @@ export class RunSaver {
     // An unfinished autosave may be older than the state to save.
     while (this.#pendingWrite !== undefined) await this.#pendingWrite;
     const { frames, store } = this.#services;
-    if (this.#openings > 0 || frames.latest === undefined || frames.latest.opening !== undefined) return;
+    if (this.#openings > 0 || frames.latest === undefined || frames.latest.loadProgress !== undefined) return;
     // Do not save while the run is rewound to a violation, because that is not the user's real position.
     if (store.getState().shownViolation !== undefined) return;
     this.#savedFrom = { frame: frames.latest, state: store.getState() };
@@ -177,7 +177,7 @@ export class RunSaver {
   }
 
   /** Suspends autosaves while `open` switches the run and its id, so that neither run overwrites the other. */
-  async whileOpening<Result>(open: () => Promise<Result>): Promise<Result> {
+  async withAutosavePaused<Result>(open: () => Promise<Result>): Promise<Result> {
     this.#openings += 1;
     try {
       await this.#pendingWrite;
@@ -209,32 +209,38 @@ export class RunSaver {
   async #content(): Promise<RunContent> {
     const { store, frames } = this.#services;
     const content = attachLessonProgress(await captureOpenRun(this.#services), store.getState());
-    const reached = frames.own?.travelled.end ?? content.place.at;
-    return content.chapter !== undefined || reached <= content.place.at ? content : { ...content, reached };
+    const furthestAt = frames.realFrame?.extent.end ?? content.moment.at;
+    return content.lessonDefinition !== undefined || furthestAt <= content.moment.at
+      ? content
+      : { ...content, furthestAt };
   }
 
   async #write(content: RunContent): Promise<void> {
     const config = inputsDigest({ config: content.inputs.config, commands: [] });
     // If the user changed the previous run, keep its autosave and give the new run another id.
     const isLesson = this.#services.store.getState().scenario !== undefined;
-    if (this.#last?.isTouched === true && this.#last.config !== config) await this.renew();
-    else if (isLesson && this.#last?.own !== undefined) await this.runs.put(createPreLessonBackup(this.#last.own));
+    if (this.#last?.isModified === true && this.#last.config !== config) await this.renew();
+    else if (isLesson && this.#last?.run !== undefined) await this.runs.put(createPreLessonBackup(this.#last.run));
     const run = this.#toStoredRun(this.#tab, "auto", getAutosaveName(this.#services), content);
     if (run.text === this.#lastText) return;
     await this.runs.put(run);
     this.#lastText = run.text;
-    this.#last = { config, isTouched: run.actions > 0 || content.branches.length > 0, own: isLesson ? undefined : run };
+    this.#last = {
+      config,
+      isModified: run.actions > 0 || content.branches.length > 0,
+      run: isLesson ? undefined : run,
+    };
   }
 
   #toStoredRun(id: string, kind: StoredRunKind, name: string, content: RunContent): StoredRun {
-    const { inputs, place } = content;
+    const { inputs, moment } = content;
     return {
       id,
       kind,
       name,
       savedAt: Date.now(),
       seed: inputs.config.seed,
-      at: place.at,
+      at: moment.at,
       actions: inputs.commands.length,
       text: serializeRunDocument(content),
     };
@@ -245,24 +251,24 @@ export class RunSaver {
     await this.runs.put(this.#toStoredRun(createRandomId(), "named", name, await this.#content()));
     if (this.#hasRequestedPersistence) return;
     this.#hasRequestedPersistence = true;
-    if (await this.#platform.askToKeep()) return;
+    if (await this.#platform.requestPersistence()) return;
     const { notify } = this.#services.store.getState();
     notify(`Saved “${name}”. The browser may delete it to free up space, so use Share to keep it as a file.`);
   }
 
   /** Lists the saved runs, except the open run and autosaves without any commands. */
-  async others(): Promise<readonly StoredRunSummary[]> {
+  async listOtherRuns(): Promise<readonly StoredRunSummary[]> {
     const runs = await this.runs.list();
     return runs.filter(({ id, kind, actions }) => id !== this.#tab && (kind === "named" || actions > 0));
   }
 
   /** Loads a saved run. Throws a {@link MissingVectorsError} if its vectors are missing. */
-  async read(id: string): Promise<RunContent> {
+  async load(id: string): Promise<RunContent> {
     const run = await this.runs.get(id);
     if (run === undefined) throw new Error("That run is no longer saved.");
     const parsed = parseRunDocument(run.text);
     if (parsed.ok) return parsed.content;
-    if (parsed.wanted !== undefined) throw new MissingVectorsError(parsed.problem, parsed.wanted);
+    if (parsed.missingDataset !== undefined) throw new MissingVectorsError(parsed.problem, parsed.missingDataset);
     throw new Error(`That run cannot be opened. ${parsed.problem}`);
   }
 }

@@ -59,12 +59,15 @@ async function findSimilarQuery({ store, session }: AppServices, id: string): Pr
   const rows = isImportedDataset(dataset) ? getLoadedDataset(dataset).items : [];
   const draft = rows.find((row) => row.id === id)?.drafts[0];
   if (draft !== undefined) return createVectorQuery({ id, payload: draft.payload, values: draft.embedding });
-  const { news } = await session.ask(store.getState().sharded ? "storeItems" : "holdings", INITIAL_HOLDINGS_CURSOR);
-  const index = news.ids.indexOf(id);
-  const payload = news.payloads[index];
+  const { updates } = await session.query(
+    store.getState().sharded ? "storeItems" : "holdings",
+    INITIAL_HOLDINGS_CURSOR,
+  );
+  const index = updates.ids.indexOf(id);
+  const payload = updates.payloads[index];
   if (payload === undefined) return EMPTY_QUERY;
-  const values = news.embeddings.slice(index * news.dimension, (index + 1) * news.dimension);
-  return createVectorQuery({ id, payload, values: news.areReembedded[index] ? toFirstModelVector(values) : values });
+  const values = updates.embeddings.slice(index * updates.dimension, (index + 1) * updates.dimension);
+  return createVectorQuery({ id, payload, values: updates.areReembedded[index] ? toFirstModelVector(values) : values });
 }
 
 /** Opening a link never loads the model. Without a usable vector, the query waits for Enter. */
@@ -84,7 +87,7 @@ export async function restoreSearch(services: AppServices, saved: SavedSearch): 
   const { similarTo, page, result, marked, replica, client } = saved;
   store.getState().chooseQuery(similarTo === undefined ? EMPTY_QUERY : await findSimilarQuery(services, similarTo));
   if (similarTo === undefined) await restoreTextQuery(services, saved);
-  const item = result === undefined ? undefined : await session.ask("item", result);
+  const item = result === undefined ? undefined : await session.query("item", result);
   const source = {
     replicaId: replica ? replicaId(replica) : undefined,
     clientId: client ? clientId(client) : undefined,

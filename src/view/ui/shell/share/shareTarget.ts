@@ -58,10 +58,10 @@ function lessonFragment(scenario: LoadedScenario, lesson: GuidedLesson): string 
   return `#${fragment}`;
 }
 
-/** `rest` is the query or fragment to append to the page's URL, and `opens` describes it for the user. */
+/** `urlSuffix` is the query or fragment to append to the page's URL, and `description` describes it for the user. */
 export interface ShareTarget {
-  readonly rest: string;
-  readonly opens: string;
+  readonly urlSuffix: string;
+  readonly description: string;
   /** True if it opens a lesson, puzzle or scenario from the start, rather than a run at its current time. */
   readonly isLesson: boolean;
 }
@@ -75,14 +75,16 @@ export function chooseShareTarget(
   scenario: LoadedScenario | undefined,
   maxLength = Number.POSITIVE_INFINITY,
 ): ShareTarget {
-  const momentTarget = { rest: fragment, opens: "this moment of the run", isLesson: false };
+  const momentTarget = { urlSuffix: fragment, description: "this moment of the run", isLesson: false };
   if (scenario === undefined) return momentTarget;
   const { lesson, title } = scenario;
   if (isLoadedPuzzle(scenario))
-    return { rest: buildPuzzleLink(scenario), opens: `“${title}”, unsolved`, isLesson: true };
+    return { urlSuffix: buildPuzzleLink(scenario), description: `“${title}”, unsolved`, isLesson: true };
   if (lesson === undefined && fragment.length <= maxLength) return momentTarget;
-  const rest = buildBuiltInQuery(scenario) ?? (lesson && lessonFragment(scenario, lesson));
-  return rest === undefined ? momentTarget : { rest, opens: `“${title}” from the beginning`, isLesson: true };
+  const urlSuffix = buildBuiltInQuery(scenario) ?? (lesson && lessonFragment(scenario, lesson));
+  return urlSuffix === undefined
+    ? momentTarget
+    : { urlSuffix, description: `“${title}” from the beginning`, isLesson: true };
 }
 
 /** Like {@link chooseShareTarget}, but leaves out the search if only that makes the link too long for a QR code. */
@@ -98,5 +100,7 @@ export function chooseQrTarget(
   const selected = Object.values(otherSelection).some((value) => value !== undefined) ? otherSelection : undefined;
   const short = `#${linkFragment({ ...content, selected })}`;
   const target = chooseShareTarget(short.length <= maxLength ? short : fullFragment, scenario, maxLength);
-  return target.rest === short ? { ...target, opens: `${target.opens}, but has no room for your search` } : target;
+  return target.urlSuffix === short
+    ? { ...target, description: `${target.description}, but has no room for your search` }
+    : target;
 }

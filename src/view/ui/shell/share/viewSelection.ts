@@ -43,7 +43,7 @@ function readSearch(view: MainViewName, { search, query, item }: SavedSelection)
 /** A question about a stale search result belongs to that search, which a link does not hold. */
 function captureWhy({ why }: ViewState): SavedSelection["why"] {
   if (why === undefined || why.kind === "unapplied") return undefined;
-  const { reach: _, ...subject } = why;
+  const { lookback: _, ...subject } = why;
   return subject;
 }
 

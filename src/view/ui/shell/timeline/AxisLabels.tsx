@@ -7,14 +7,14 @@ import { useView } from "../../shared/hooks/appContext.ts";
 interface AxisLabelsProps {
   readonly kind: AxisKind;
   readonly rows: AxisRows;
-  readonly isOfShards: boolean;
+  readonly isSharded: boolean;
 }
 
-export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
+export function AxisLabels({ kind, rows, isSharded }: AxisLabelsProps) {
   const hasOutages = useView((state) => selectVisibleOutages(state).overall.some(({ isSlow }) => !isSlow));
-  const namesOutages = (isOfShards || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
+  const namesOutages = (isSharded || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
   // The name stands beside the first of the two rows for leaders.
-  const hasTwoRows = kind.hasTerms && !isOfShards && rows.band.height >= 2 * rows.labelHeight;
+  const hasTwoRows = kind.hasTerms && !isSharded && rows.band.height >= 2 * rows.labelHeight;
   const band = hasTwoRows ? { ...rows.band, height: rows.band.height / 2 } : rows.band;
   return (
     <dl className="time-labels fixed small" data-brief={rows.isBrief}>
@@ -22,14 +22,14 @@ export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
         rows[row] === undefined || (row === "outages" && !namesOutages) ? null : (
           // Values are written outside React, so the key discards a shard's values when the overview returns.
           <div
-            key={`${row} ${isOfShards}`}
+            key={`${row} ${isSharded}`}
             className="time-label row apart unbroken"
             data-row={row}
             hidden={row === "outages" && !hasOutages}
             style={row === "band" ? band : rows[row]}
           >
             <dt className="quiet">
-              {isOfShards && row === "band" ? "Shards" : rowName(row, kind)} <span />
+              {isSharded && row === "band" ? "Shards" : rowName(row, kind)} <span />
             </dt>
             <dd className="strong" />
           </div>

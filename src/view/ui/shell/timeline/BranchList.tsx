@@ -55,7 +55,7 @@ function BranchRow({ branch, onGo }: RowProps) {
         <span className="quiet">{describeBranch(branch)}</span>
       </button>
       <IconButton name={`Rename ${branch.name}`} Icon={Pencil} onClick={() => setRenaming(true)} />
-      {onGo === undefined ? null : <DeleteButton what={branch.name} onDelete={() => dropBranch(branch.id)} />}
+      {onGo === undefined ? null : <DeleteButton itemName={branch.name} onDelete={() => dropBranch(branch.id)} />}
     </li>
   );
 }

@@ -17,7 +17,7 @@ function Branches() {
   const current = useView((state) => state.currentBranch.name);
   const name = branchCount === 0 ? `Branches: ${current}` : `Branches: ${current}, ${branchCount + 1} in total`;
   return (
-    <PopupButton kind="quiet" name={name} opens="dialog" popup={BranchPopup}>
+    <PopupButton kind="quiet" name={name} popupKind="dialog" popup={BranchPopup}>
       <span className="time-branches relative" data-count={branchCount === 0 ? undefined : branchCount + 1}>
         Branches
       </span>
@@ -38,7 +38,7 @@ export function ExpandedControls({ axis }: { readonly axis: AxisStore }) {
         <ActionButton id="turnAfter" kind="icon">
           <ChevronLast size={18} aria-hidden="true" />
         </ActionButton>
-        <PopupButton kind="quiet" opens="menu" popup={RunToMenu}>
+        <PopupButton kind="quiet" popupKind="menu" popup={RunToMenu}>
           Run to…
         </PopupButton>
         <SpeedSlider />

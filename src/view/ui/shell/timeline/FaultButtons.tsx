@@ -29,15 +29,15 @@ function FaultButton({ id, name, children }: FaultButtonProps) {
 const KILL_LABELS = { leader: "Kill the leader", replica: "Kill a replica", machine: "Kill a machine" };
 
 /** During a partition, the partition button becomes a heal button. */
-export function FaultButtons({ isShort }: { readonly isShort: boolean }) {
-  const isPartitioned = useView((state) => state.cuts.length > 0);
+export function FaultButtons({ isCompact }: { readonly isCompact: boolean }) {
+  const isPartitioned = useView((state) => state.disconnectedLinks.length > 0);
   const target = useView((state) => {
     if (isShardOverview(state)) return "machine";
     return state.config === undefined || hasLeader(state.config.cluster) ? "leader" : "replica";
   });
   return (
     <>
-      <FaultButton id="killLeader">{isShort ? `Kill ${target}` : KILL_LABELS[target]}</FaultButton>
+      <FaultButton id="killLeader">{isCompact ? `Kill ${target}` : KILL_LABELS[target]}</FaultButton>
       {isPartitioned ? (
         <FaultButton id="heal" name="Heal the network">
           Heal

@@ -27,7 +27,7 @@ const NAMES: Readonly<Record<Exclude<LaneName, "queue">, string>> = {
 export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axis: AxisStore }) {
   const { store } = useServices();
   const openDialog = useView((state) => state.openDialog);
-  const { wholeQueue } = useView(axisKindOf);
+  const { longQueueName } = useView(axisKindOf);
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
   const unsupportedReason = useUnsupportedReason("valueTable");
@@ -41,7 +41,7 @@ export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axi
         </Menu.GroupLabel>
         {AVAILABLE_LANES[kind].map((lane) => (
           <CheckItem key={lane} checked={lanes.includes(lane)} onChange={(isVisible) => showLane(lane, isVisible)}>
-            {lane === "queue" ? wholeQueue : NAMES[lane]}
+            {lane === "queue" ? longQueueName : NAMES[lane]}
           </CheckItem>
         ))}
       </Menu.Group>

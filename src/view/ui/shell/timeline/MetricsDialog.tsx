@@ -71,6 +71,6 @@ function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
 /** The table is sampled once, so it waits for the first frame of a shard that has just been opened. */
 export default function MetricsDialog() {
   const shard = useView((state) => state.shard);
-  const isShown = useView(({ sharded }) => sharded?.shown === shard);
+  const isShown = useView(({ sharded }) => sharded?.selectedShard === shard);
   return isShown ? <ValuesDialog shard={shard} /> : null;
 }

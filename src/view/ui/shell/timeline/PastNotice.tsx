@@ -11,7 +11,7 @@ import { useView } from "../../shared/hooks/appContext.ts";
 export function PastNotice(): ReactNode {
   const { isAllowed: isPast, perform } = useAction("backToNow");
   const isAvailable = useView((state) => !isLessonOpen(state));
-  const distance = useView(({ travelled, virtualNow }) => travelled.end - virtualNow);
+  const distance = useView(({ extent, virtualNow }) => extent.end - virtualNow);
   if (!isPast || !isAvailable) return null;
   return (
     <div className="foot-past row apart small pad-x-2">

@@ -8,7 +8,7 @@ import { useView } from "../../shared/hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
 
 export function PlayButton() {
-  const isPlaying = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.isPlaying);
   const Sign = isPlaying ? Pause : Play;
   return (
     <ActionButton id="playPause" name={isPlaying ? "Pause" : "Play"}>
@@ -20,7 +20,7 @@ export function PlayButton() {
 /** Shown while paused, in reserved space. A lesson pauses by itself, so there they also need the expanded timeline. */
 export function StepButtons() {
   const isShown = useView(
-    (state) => state.runId !== 0 && !state.playing && (state.layout.isTimelineExpanded || !isLessonOpen(state)),
+    (state) => state.runId !== 0 && !state.isPlaying && (state.layout.isTimelineExpanded || !isLessonOpen(state)),
   );
   return (
     <div className="foot-steps row gap-0 fixed">

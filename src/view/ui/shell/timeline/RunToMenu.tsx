@@ -1,6 +1,6 @@
 /** The "Run to…" menu: skips to the next event of a chosen kind, or ahead by a second, minute or hour. */
 import { Menu } from "@base-ui/react/menu";
-import { after, seconds } from "../../../../base/units.ts";
+import { addTime, seconds } from "../../../../base/units.ts";
 import { SEEKABLE_EVENTS } from "../../../../model/protocol/session.ts";
 import { getPlayhead, runToNextEvent, SEEK_TARGET_LABELS, seekTo } from "../../../controllers/timeline/seek.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
@@ -29,7 +29,7 @@ export default function RunToMenu(props: PopupProps) {
         <Menu.Item
           key={name}
           className="menu-item"
-          onClick={() => void seekTo(services, after(getPlayhead(services).now, length))}
+          onClick={() => void seekTo(services, addTime(getPlayhead(services).now, length))}
         >
           {name}
         </Menu.Item>

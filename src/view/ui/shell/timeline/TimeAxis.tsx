@@ -1,7 +1,7 @@
 /** The timeline's markup. `axisView.ts` finds these elements by class name, so change both files together. */
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import {
   type AxisSize,
   fitsChosenLanes,
@@ -42,7 +42,7 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
   const services = useServices();
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
-  const hasLag = useView((state) => state.layout.isTimelineExpanded || state.furthest.lag >= MIN_NOTICEABLE_LAG_MICROS);
+  const hasLag = useView((state) => state.layout.isTimelineExpanded || state.peaks.lag >= MIN_NOTICEABLE_LAG_MICROS);
   const isOfShards = useView((state) => state.allShards !== undefined);
   const root = useRef<HTMLDivElement>(null);
   const growth = useUiScale(root);
@@ -53,7 +53,7 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
   }, [size, isOfShards, hasLag, lanes, growth]);
 
   useEffect(() => {
-    const element = present(root.current, "the time axis");
+    const element = assertDefined(root.current, "the time axis");
     const panel = element.closest<HTMLElement>(".app-time");
     const sizes = {
       height: rows.height,
@@ -68,7 +68,7 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
 
   return (
     <div className="time-axis grow narrow line gap-0 relative" ref={root}>
-      {rows.valueWidth > 0 ? <AxisLabels isOfShards={isOfShards} kind={AXIS_KINDS[kind]} rows={rows} /> : null}
+      {rows.valueWidth > 0 ? <AxisLabels isSharded={isOfShards} kind={AXIS_KINDS[kind]} rows={rows} /> : null}
       <div className="time-plot grow narrow relative">
         <canvas className="cover wide tall" />
         <div

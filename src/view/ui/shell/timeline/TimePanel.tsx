@@ -73,7 +73,7 @@ function TimelineToggle({ isOpen }: { readonly isOpen: boolean }) {
 function ActionButtons({ isShort }: { readonly isShort: boolean }) {
   return (
     <div className="foot-actions" role="group" aria-label="Actions">
-      <FaultButtons isShort={isShort} />
+      <FaultButtons isCompact={isShort} />
       <WriteButton />
       <SearchButton />
     </div>

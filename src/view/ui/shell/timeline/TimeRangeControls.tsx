@@ -17,16 +17,16 @@ const ZOOM_FACTOR = 2;
 export function TimeRangeControls({ axis }: { readonly axis: AxisStore }) {
   const { frames } = useServices();
   const view = useStore(axis, (state) => state.view);
-  const hasAll = useView(({ travelled }) => showsWholeRun(view, travelled.end));
+  const hasAll = useView(({ extent }) => showsWholeRun(view, extent.end));
   const Lanes = useCallback((props: PopupProps) => <LaneMenu {...props} axis={axis} />, [axis]);
   const zoom = (factor: number) => {
-    const now = frames.latest?.travelled.end ?? 0;
-    const { start, span, isFollowing } = axis.getState().shownAt(now);
+    const now = frames.latest?.extent.end ?? 0;
+    const { start, span, isFollowing } = axis.getState().visibleRangeAt(now);
     axis.getState().zoomBy(factor, isFollowing ? (frames.latest?.virtualNow ?? now) : start + span / 2, now);
   };
   return (
     <div className="row gap-0" role="group" aria-label="Timeline range">
-      <PopupButton kind="quiet" name="Lanes and values" opens="menu" popup={Lanes}>
+      <PopupButton kind="quiet" name="Lanes and values" popupKind="menu" popup={Lanes}>
         Lanes
       </PopupButton>
       <TooltipButton name="Show a longer period" kind="icon" onClick={() => zoom(ZOOM_FACTOR)}>

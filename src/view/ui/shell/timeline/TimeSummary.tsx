@@ -15,9 +15,9 @@ import { OutageTable } from "./OutageTable.tsx";
 /** Limit of rows in each table. The oldest leaders and marks are omitted. */
 const MAX_ROWS = 60;
 
-/** `who` is the leader's display name. `shard` is only set in a sharded cluster. */
+/** `name` is the leader's display name. `shard` is only set in a sharded cluster. */
 interface NamedLeadership extends Leadership {
-  readonly who: string;
+  readonly name: string;
   readonly shard?: string;
 }
 
@@ -26,10 +26,10 @@ function listLeaderships(
   leaderships: readonly Leadership[],
   allShards: ViewState["allShards"],
 ): readonly NamedLeadership[] {
-  if (allShards === undefined) return leaderships.map((span) => ({ ...span, who: shownName(span.replicaId) }));
+  if (allShards === undefined) return leaderships.map((span) => ({ ...span, name: shownName(span.replicaId) }));
   return allShards.leaders
     .flatMap((spans, shard) =>
-      spans.map((span) => ({ ...span, shard: shardName(shard), who: machineName(span.machine) })),
+      spans.map((span) => ({ ...span, shard: shardName(shard), name: machineName(span.machine) })),
     )
     .sort((a, b) => a.from - b.from);
 }
@@ -60,11 +60,11 @@ export function TimeSummary() {
         <tbody>
           {listLeaderships(leaderships, allShards)
             .slice(-MAX_ROWS)
-            .map(({ shard, term, replicaId, who, from, to }) => (
+            .map(({ shard, term, replicaId, name, from, to }) => (
               <tr key={`${shard} ${term} ${replicaId} ${from}`}>
                 {shard === undefined ? null : <td>{shard}</td>}
                 <th scope="row">{term}</th>
-                <td>{who}</td>
+                <td>{name}</td>
                 <td>{formatClock(from)}</td>
                 <td>{to === undefined ? "now" : formatClock(to)}</td>
               </tr>

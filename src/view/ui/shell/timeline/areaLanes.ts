@@ -43,7 +43,7 @@ interface LaneStyle {
 
 /** The lane of lag: for every replica, the age of the oldest entry that it has not applied yet. */
 export function lagLane(data: AxisPaintData, row: AxisRow): CachedLane {
-  const { amber, amberText } = data.ink;
+  const { amber, amberText } = data.palette;
   const { isBrief } = data.rows;
   return createAreaLane(data, row, {
     area: amber,
@@ -61,9 +61,9 @@ type Unit = readonly [singular: string, plural: string];
 /** A step chart of a backlog's size. */
 function countLane(data: AxisPaintData, row: AxisRow, unit: Unit, rowOf: LaneStyle["rowOf"]): CachedLane {
   return createAreaLane(data, row, {
-    area: data.ink.lineStrong,
+    area: data.palette.lineStrong,
     areaAlpha: 0.4,
-    line: data.ink.ink2,
+    line: data.palette.ink2,
     hasSteps: true,
     topOf: queueAxisMax,
     format: (count) => plural(count, ...unit),
@@ -73,13 +73,13 @@ function countLane(data: AxisPaintData, row: AxisRow, unit: Unit, rowOf: LaneSty
 
 /** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
 export function queueLane(data: AxisPaintData, row: AxisRow): CachedLane {
-  const unit: Unit = data.leaderless === undefined ? ["entry", "entries"] : ["item", "items"];
+  const unit: Unit = data.leaderlessConfig === undefined ? ["entry", "entries"] : ["item", "items"];
   return countLane(data, row, unit, ({ queueDepth }) => queueDepth);
 }
 
 /** For each replica, the number of hinted writes that others hold for it. */
 export function hintsLane(data: AxisPaintData, row: AxisRow): CachedLane {
-  return countLane(data, row, ["write", "writes"], ({ kept }) => kept ?? []);
+  return countLane(data, row, ["write", "writes"], ({ hintCounts }) => hintCounts ?? []);
 }
 
 /** A lane with a line for each replica, and a filled area below the highest of them. */
@@ -88,11 +88,11 @@ function createAreaLane(data: AxisPaintData, row: AxisRow, style: LaneStyle): Ca
   const { window, now, width } = data;
   const endAt = Math.min(now, window.start + window.span);
   const source = visibleSamples(samples, data, endAt);
-  const columns = downsampleToColumns(source, { rowOf: style.rowOf, keeps: "highest" }, window, width);
+  const columns = downsampleToColumns(source, { replicaValuesOf: style.rowOf, extreme: "highest" }, window, width);
   const top = style.topOf(extremeValue(columns, "highest") ?? 0);
   const plotHeight = row.height - (data.rows.isBrief ? LANE_PADDING_PX.brief : LANE_PADDING_PX.usual);
   const heightOf = (value: number) => row.top + row.height - 1 - (value * plotHeight) / top;
-  const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: data.xOf(now) };
+  const shape = { columns, hasSteps: style.hasSteps, extendsToGap: false, heightOf, end: data.xOf(now) };
   return {
     row,
     source,
@@ -102,7 +102,7 @@ function createAreaLane(data: AxisPaintData, row: AxisRow, style: LaneStyle): Ca
     paintFrame: (context) => {
       paintBaseline(context, data, row);
       const minPeak = Math.max(ORDINARY_FRACTION * style.topOf(0), VISIBLE_FRACTION * top);
-      paintPeakLabels(context, data, row, { shape, least: minPeak, format: style.format });
+      paintPeakLabels(context, data, row, { shape, minPeak, format: style.format });
     },
   };
 }

@@ -23,7 +23,7 @@ export interface AxisViewport {
 
 interface GestureParts {
   readonly store: AxisStore;
-  readonly place: () => AxisViewport;
+  readonly getViewport: () => AxisViewport;
   readonly rowAt: (y: number) => RowName;
   readonly services: AppServices;
 }
@@ -76,12 +76,12 @@ class HeldPointers {
     return this.count < 2 ? 0 : Math.max(...this.#xByPointer.values()) - Math.min(...this.#xByPointer.values());
   }
 
-  put(id: number, x: number): void {
+  set(id: number, x: number): void {
     this.#xByPointer.set(id, x);
   }
 
   /** True when the pointer `id` is pressed and has moved far enough to be a drag, now or earlier. */
-  drags(id: number, x: number): boolean {
+  hasBecomeDrag(id: number, x: number): boolean {
     const startX = this.#xByPointer.get(id);
     if (startX === undefined) return false;
     this.isDragging = this.isDragging || Math.abs(x - startX) >= DRAG_THRESHOLD_PX;
@@ -97,16 +97,16 @@ class HeldPointers {
 }
 
 function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortSignal): void {
-  const { store, place, rowAt } = parts;
+  const { store, getViewport, rowAt } = parts;
   const pointers = new HeldPointers();
   let isScrubbing = false;
   const scrubTo = (event: PointerEvent) => {
-    const { window, width, now } = place();
-    store.getState().read(undefined);
+    const { window, width, now } = getViewport();
+    store.getState().setCursor(undefined);
     seek(parts, Math.min(Math.max(0, xToTime(window, width, localX(surface, event))), now));
   };
   const isOnHandle = (event: PointerEvent) => {
-    const { window, width, playhead } = place();
+    const { window, width, playhead } = getViewport();
     const { top } = surface.getBoundingClientRect();
     const grabRadius = event.pointerType === "touch" ? GRAB_RADIUS_PX.touch : GRAB_RADIUS_PX.mouse;
     const isOnPlayhead = Math.abs(localX(surface, event) - timeToX(window, width, playhead)) <= grabRadius;
@@ -114,14 +114,14 @@ function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortS
   };
   const inspectAtPointer = (event: PointerEvent) => {
     const { top } = surface.getBoundingClientRect();
-    store.getState().read({ kind: "pointer", x: localX(surface, event), row: rowAt(event.clientY - top) });
+    store.getState().setCursor({ kind: "pointer", x: localX(surface, event), row: rowAt(event.clientY - top) });
   };
   const onDrag = (event: PointerEvent) => {
     const x = localX(surface, event);
-    if (!pointers.drags(event.pointerId, x)) return;
-    const { window, width, now } = place();
+    if (!pointers.hasBecomeDrag(event.pointerId, x)) return;
+    const { window, width, now } = getViewport();
     const { centre, spread } = pointers;
-    pointers.put(event.pointerId, x);
+    pointers.set(event.pointerId, x);
     store.getState().panBy(((centre - pointers.centre) / width) * window.span, now);
     if (spread === 0) return;
     store.getState().zoomBy(spread / Math.max(1, pointers.spread), xToTime(window, width, pointers.centre), now);
@@ -134,11 +134,11 @@ function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortS
   const press = (event: PointerEvent) => {
     if (event.button !== 0) return;
     surface.setPointerCapture(event.pointerId);
-    pointers.put(event.pointerId, localX(surface, event));
+    pointers.set(event.pointerId, localX(surface, event));
     isScrubbing = pointers.count === 1 && isOnHandle(event);
   };
   const move = (event: PointerEvent) => {
-    if (isScrubbing && pointers.drags(event.pointerId, localX(surface, event))) {
+    if (isScrubbing && pointers.hasBecomeDrag(event.pointerId, localX(surface, event))) {
       scrubTo(event);
       return;
     }
@@ -147,7 +147,7 @@ function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortS
     if (event.pointerType !== "touch") inspectAtPointer(event);
   };
   const leave = (event: PointerEvent) => {
-    if (event.pointerType !== "touch") store.getState().read(undefined);
+    if (event.pointerType !== "touch") store.getState().setCursor(undefined);
   };
   surface.addEventListener("pointerdown", press, { signal });
   surface.addEventListener("pointermove", move, { signal });
@@ -156,14 +156,14 @@ function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortS
   surface.addEventListener("pointerleave", leave, { signal });
 }
 
-function attachWheel(surface: HTMLElement, { store, place }: GestureParts, signal: AbortSignal): void {
+function attachWheel(surface: HTMLElement, { store, getViewport }: GestureParts, signal: AbortSignal): void {
   // In an iframe, leave the unmodified wheel to scroll the embedding page.
   const isFramed = globalThis.parent !== globalThis.self;
   const onWheel = (event: WheelEvent) => {
     const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
     if (isFramed && !isSideways && !event.ctrlKey && !event.metaKey) return;
     event.preventDefault();
-    const { window, width, now } = place();
+    const { window, width, now } = getViewport();
     const unit = event.deltaMode === 1 ? 16 : 1;
     if (isSideways) {
       const sideways = event.deltaX === 0 ? event.deltaY : event.deltaX;
@@ -183,29 +183,29 @@ function attachKeys(surface: HTMLElement, parts: GestureParts, signal: AbortSign
   const { store } = parts;
   const press = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const { now } = parts.place();
+    const { now } = parts.getViewport();
     const at = cursorTime(parts);
     const goal = cursorTimeForKey(event, parts, at);
     if (goal !== undefined) store.getState().readInstant(goal, now);
-    else if (handleSeekKey(event, parts)) store.getState().read(undefined);
+    else if (handleSeekKey(event, parts)) store.getState().setCursor(undefined);
     else if (event.key === "Enter") seek(parts, at);
     else if (event.key === "+" || event.key === "=") store.getState().zoomBy(1 / KEY_FACTOR, at, now);
     else if (event.key === "-") store.getState().zoomBy(KEY_FACTOR, at, now);
-    else if (event.key === "Escape" && store.getState().reading !== undefined) store.getState().read(undefined);
+    else if (event.key === "Escape" && store.getState().cursor !== undefined) store.getState().setCursor(undefined);
     else return;
     event.preventDefault();
     event.stopPropagation();
   };
   surface.addEventListener("keydown", press, { signal });
-  surface.addEventListener("blur", () => store.getState().read(undefined), { signal });
+  surface.addEventListener("blur", () => store.getState().setCursor(undefined), { signal });
 }
 
 /** The time being inspected with the pointer or keyboard, or else the playhead's time. */
-function cursorTime({ store, place }: GestureParts): number {
-  const { reading } = store.getState();
-  const { window, width, now, playhead } = place();
-  if (reading === undefined) return playhead;
-  return reading.kind === "instant" ? reading.at : Math.min(now, xToTime(window, width, reading.x));
+function cursorTime({ store, getViewport }: GestureParts): number {
+  const { cursor } = store.getState();
+  const { window, width, now, playhead } = getViewport();
+  if (cursor === undefined) return playhead;
+  return cursor.kind === "instant" ? cursor.at : Math.min(now, xToTime(window, width, cursor.x));
 }
 
 /** The ids of the page's actions that keys on the axis stand for. */
@@ -230,16 +230,16 @@ function handleSeekKey({ key, shiftKey }: KeyboardEvent, parts: GestureParts): b
 
 /** Where Arrow Up or Down moves the inspection cursor from `at`. Undefined for other keys. */
 function cursorTimeForKey({ key, shiftKey }: KeyboardEvent, parts: GestureParts, at: number): number | undefined {
-  const step = cursorStep(parts.place().window) * (shiftKey ? 10 : 1);
+  const step = cursorStep(parts.getViewport().window) * (shiftKey ? 10 : 1);
   if (key === "ArrowDown") return Math.ceil(at / step - 1) * step;
   return key === "ArrowUp" ? Math.floor(at / step + 1) * step : undefined;
 }
 
 /** The inspection cursor's time and x position. Undefined if there is no cursor or it is out of view. */
 export function cursorPosition(store: AxisStore, { window, width, now }: AxisViewport) {
-  const { reading } = store.getState();
-  if (reading === undefined) return undefined;
-  const at = reading.kind === "instant" ? reading.at : xToTime(window, width, reading.x);
+  const { cursor } = store.getState();
+  if (cursor === undefined) return undefined;
+  const at = cursor.kind === "instant" ? cursor.at : xToTime(window, width, cursor.x);
   const x = timeToX(window, width, at);
   return at > now || at < 0 || x < 0 || x > width ? undefined : { at, x };
 }

@@ -30,10 +30,10 @@ interface AxisInspectorOptions {
   readonly axis: AxisStore;
   readonly rows: AxisRows;
   readonly state: () => ViewState;
-  readonly place: () => AxisViewport;
-  readonly pieces: () => readonly LeaderInterval[];
+  readonly getViewport: () => AxisViewport;
+  readonly getLeaderIntervals: () => readonly LeaderInterval[];
   readonly outages: () => OutageBars;
-  readonly emphasised: () => ReplicaId | undefined;
+  readonly getHighlighted: () => ReplicaId | undefined;
 }
 
 /** Minimum distance between a tooltip's centre and the ends of the axis, in CSS pixels. */
@@ -72,9 +72,9 @@ export class AxisInspector {
   }
 
   refresh(): void {
-    const { axis, state, emphasised, pieces } = this.#parts;
-    const { lanes, replicas, virtualNow, travelled, allShards } = state();
-    const viewport = this.#parts.place();
+    const { axis, state, getHighlighted, getLeaderIntervals } = this.#parts;
+    const { lanes, replicas, virtualNow, extent, allShards } = state();
+    const viewport = this.#parts.getViewport();
     const point = cursorPosition(axis, viewport);
     const at = point?.at ?? virtualNow;
     const bars = this.#parts.outages();
@@ -86,17 +86,17 @@ export class AxisInspector {
       this.#announce(at, [formatClock(at), ...outages].join(". "));
       return;
     }
-    const { reading: cursor } = axis.getState();
+    const { cursor } = axis.getState();
     const pointedLane =
       point !== undefined && cursor?.kind === "pointer"
         ? HIGHLIGHTING_ROWS.find((row) => row === cursor.row)
         : undefined;
-    const replica = pointedLane === undefined ? emphasised() : undefined;
+    const replica = pointedLane === undefined ? getHighlighted() : undefined;
     const bucketSpan = bucketLength(viewport.window);
     const values: LaneValues =
       point === undefined
-        ? readLanesAtPlayhead(lanes, replicas, { now: virtualNow, end: travelled.end }, replica, bucketSpan)
-        : readLanesAt(lanes, pieces(), point.at, replica, bucketSpan);
+        ? readLanesAtPlayhead(lanes, replicas, { now: virtualNow, end: extent.end }, replica, bucketSpan)
+        : readLanesAt(lanes, getLeaderIntervals(), point.at, replica, bucketSpan);
     const kind = axisKindOf(state());
     const outage = findOutageAt(bars.overall, at, bars.knownUntil ?? viewport.now);
     const texts = {
@@ -106,7 +106,9 @@ export class AxisInspector {
     this.#showLabels?.(values, texts, point !== undefined);
     this.#laneCard = point && createTooltip([...outages, ...this.#listReplicaValues(values)], point.x);
     this.#showCard();
-    this.#hover(pointedLane === "band" ? kind.bandOwner(values) : pointedLane && notableReplica(values, pointedLane));
+    this.#hover(
+      pointedLane === "band" ? kind.bandReplicaOf(values) : pointedLane && notableReplica(values, pointedLane),
+    );
     this.#speak(values, outages);
   }
 
@@ -120,7 +122,7 @@ export class AxisInspector {
   readonly dismiss = (): boolean => {
     if ((this.#markCard ?? this.#laneCard) === undefined) return false;
     this.labelMark(undefined, 0);
-    this.#parts.axis.getState().read(undefined);
+    this.#parts.axis.getState().setCursor(undefined);
     return true;
   };
 
@@ -138,16 +140,16 @@ export class AxisInspector {
    */
   #speak(values: LaneValues, outages: readonly string[]): void {
     const { surface, axis, state } = this.#parts;
-    const cursor = axis.getState().reading;
+    const cursor = axis.getState().cursor;
     if (cursor !== undefined && cursor.kind !== "instant") return;
     const isFocused = document.activeElement === surface && surface.hasAttribute("aria-valuetext");
-    if (cursor === undefined && isFocused && state().playing) return;
+    if (cursor === undefined && isFocused && state().isPlaying) return;
     this.#announce(values.at, [describeLaneValues(values, axisKindOf(state())), ...outages].join(". "));
   }
 
   #announce(at: number, text: string): void {
-    const { surface, place } = this.#parts;
-    surface.setAttribute("aria-valuemax", String(Math.round(place().now / 1_000) / 1_000));
+    const { surface, getViewport } = this.#parts;
+    surface.setAttribute("aria-valuemax", String(Math.round(getViewport().now / 1_000) / 1_000));
     surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
     surface.setAttribute("aria-valuetext", text);
   }
@@ -155,7 +157,7 @@ export class AxisInspector {
   /** Every replica's value: for the hovered lane, or for all lanes when using the keyboard. */
   #listReplicaValues(values: LaneValues): readonly string[] {
     const { axis, rows, labels, state } = this.#parts;
-    const { reading: cursor } = axis.getState();
+    const { cursor } = axis.getState();
     if (cursor === undefined || labels === undefined) return [];
     const isRead = (lane: (typeof PER_REPLICA_LANES)[number]) => cursor.kind === "instant" || cursor.row === lane;
     const shownLanes = PER_REPLICA_LANES.filter((lane) => rows[lane] !== undefined && isRead(lane));
@@ -163,12 +165,12 @@ export class AxisInspector {
   }
 
   #showCard(): void {
-    const { markLabel, place } = this.#parts;
+    const { markLabel, getViewport } = this.#parts;
     const card = this.#markCard ?? this.#laneCard;
     setVisible(markLabel, card !== undefined);
     if (card === undefined) return;
     markLabel.replaceChildren(...card.lines.map(lineElement));
-    const furthest = Math.max(LABEL_MARGIN, place().width - LABEL_MARGIN);
+    const furthest = Math.max(LABEL_MARGIN, getViewport().width - LABEL_MARGIN);
     const x = Math.min(Math.max(card.x, LABEL_MARGIN), furthest);
     markLabel.style.transform = `translateX(calc(${x}px - 50%))`;
   }

@@ -22,17 +22,17 @@ export interface AxisPaintData {
   readonly lanes: LaneSeries;
   readonly outages: OutageBars;
   /** The parts of the run with the same leaders, in order of time. */
-  readonly pieces: readonly LeaderInterval[];
+  readonly leaderIntervals: readonly LeaderInterval[];
   /** The terms whose log entries are grey on the stage. */
   readonly greyTerms?: readonly number[] | undefined;
   /** Each shard's leaders over time. Only set while all shards are shown. */
   readonly shards?: readonly (readonly LeaderInterval[])[] | undefined;
   /** Used to colour writes by coordinator. Undefined for a leader-based cluster. */
-  readonly leaderless: ClusterConfig | undefined;
+  readonly leaderlessConfig: ClusterConfig | undefined;
   /** The replica whose lines are highlighted; undefined if there is no such replica. */
-  readonly emphasised: ReplicaId | undefined;
+  readonly highlighted: ReplicaId | undefined;
   /** Colours and fonts of the page's theme. */
-  readonly ink: Palette;
+  readonly palette: Palette;
   readonly xOf: (at: number) => number;
 }
 

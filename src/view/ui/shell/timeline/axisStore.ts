@@ -1,7 +1,7 @@
 /**
  * The timeline's UI state: visible range, lanes and inspection cursor. It does not change every frame, because
- * {@link AxisState.shownAt} derives the range while following the run. Times are in virtual microseconds, and `now` is
- * the end of the run.
+ * {@link AxisState.visibleRangeAt} derives the range while following the run. Times are in virtual microseconds, and
+ * `now` is the end of the run.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
@@ -31,7 +31,7 @@ export type AxisCursor =
 
 interface AxisState {
   readonly view: TimeView;
-  readonly reading: AxisCursor | undefined;
+  readonly cursor: AxisCursor | undefined;
   /** The visible lanes in their order, for each cluster type. */
   readonly lanes: LanesByClusterKind;
   readonly showLane: (lane: LaneName, isVisible: boolean) => void;
@@ -44,9 +44,9 @@ interface AxisState {
   /** Resets the view for a newly opened run. */
   readonly open: (view: TimeView) => void;
   /** Returns the visible range. */
-  readonly shownAt: (now: number) => TimeView;
+  readonly visibleRangeAt: (now: number) => TimeView;
   /** Sets the inspection cursor. Undefined shows the current values. */
-  readonly read: (cursor: AxisCursor | undefined) => void;
+  readonly setCursor: (cursor: AxisCursor | undefined) => void;
   /** Pans, if necessary, to bring `at` into view. */
   readonly reveal: (at: number, now: number) => void;
   /** Moves the inspection cursor to `at` and brings it into view. */
@@ -67,21 +67,21 @@ export function createAxisStore(): AxisStore {
     view: INITIAL_TIME_VIEW,
     lanes: DEFAULT_LANES,
     showLane: (lane, isVisible) => set(({ lanes }) => ({ lanes: withLane(lanes, lane, isVisible) })),
-    reading: undefined,
+    cursor: undefined,
     zoomBy: (factor, anchor, now) => set({ view: zoomTimeView(get().view, factor, anchor, now) }),
     panBy: (duration, now) => set({ view: panTimeView(get().view, duration, now) }),
     follow: () => set({ view: followRun(get().view) }),
-    open: (view) => set({ view, reading: undefined }),
-    shownAt: (now) => resolveTimeView(get().view, now),
+    open: (view) => set({ view, cursor: undefined }),
+    visibleRangeAt: (now) => resolveTimeView(get().view, now),
     reveal: (at, now) => {
       const { view } = get();
       const next = revealTime(view, at, now);
       if (next !== view) set({ view: next });
     },
-    read: (cursor) => set({ reading: cursor }),
+    setCursor: (cursor) => set({ cursor }),
     readInstant: (at, now) => {
       const clampedAt = Math.min(Math.max(at, 0), now);
-      set({ reading: { kind: "instant", at: clampedAt }, view: revealTime(get().view, clampedAt, now) });
+      set({ cursor: { kind: "instant", at: clampedAt }, view: revealTime(get().view, clampedAt, now) });
     },
   }));
 }

@@ -1,5 +1,5 @@
 /** Keeps the timeline's canvas, markers and playhead up to date, outside React. */
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { ZERO } from "../../../../base/units.ts";
@@ -34,12 +34,12 @@ import { paintAxis } from "./paintAxis.ts";
  * The elements of the timeline inside `root`, where `TimeAxis` has rendered them. An inline axis has no column of names.
  */
 export function findAxisElements(root: HTMLElement) {
-  const find = (selector: string) => present(root.querySelector<HTMLElement>(selector), selector);
+  const find = (selector: string) => assertDefined(root.querySelector<HTMLElement>(selector), selector);
   return {
     plot: find(".time-plot"),
-    canvas: present(root.querySelector("canvas"), "the canvas"),
+    canvas: assertDefined(root.querySelector("canvas"), "the canvas"),
     surface: find(".time-surface"),
-    marks: present(root.querySelector<SVGSVGElement>(".time-marks > svg"), "the marks"),
+    marks: assertDefined(root.querySelector<SVGSVGElement>(".time-marks > svg"), "the marks"),
     markLabel: find(".time-mark-label"),
     playhead: find(".time-playhead"),
     hairline: find(".time-hairline"),
@@ -86,26 +86,26 @@ export class AxisView {
       axis,
       rows: parts.rows,
       state: () => this.#state,
-      place: () => this.#viewport,
-      pieces: () => this.#bandPieces,
+      getViewport: () => this.#viewport,
+      getLeaderIntervals: () => this.#bandPieces,
       outages: () => this.#outages,
-      emphasised: () => this.#emphasisedId,
+      getHighlighted: () => this.#emphasisedId,
     });
     this.#marks = new MarkerLayer(elements.marks, {
       label: this.#reader.labelMark,
-      read: (mark) => axis.getState().readInstant(mark.at, this.#now),
-      choose: ({ at, event }) => {
-        axis.getState().read(undefined);
+      onInspect: (mark) => axis.getState().readInstant(mark.at, this.#now),
+      onActivate: ({ at, event }) => {
+        axis.getState().setCursor(undefined);
         const target = { shard: getShownShard(this.#state), at, sequence: event.sequence };
         void seekTo(services, this.#state.allShards === undefined ? target : at);
       },
-      leave: () => axis.getState().read(undefined),
-      words: (mark) => describeTimelineMark(mark, getEventContext(this.#state)),
+      onLeave: () => axis.getState().setCursor(undefined),
+      describe: (mark) => describeTimelineMark(mark, getEventContext(this.#state)),
     });
     this.#undo.push(
       attachAxisGestures(elements.surface, {
         store: axis,
-        place: () => this.#viewport,
+        getViewport: () => this.#viewport,
         rowAt: (y) => this.#rowAt(y),
         services,
       }),
@@ -131,7 +131,7 @@ export class AxisView {
 
   /** The furthest time the run has reached, where the axis ends. */
   get #now(): number {
-    return Math.max(this.#playhead, this.#parts.services.frames.latest?.travelled.end ?? ZERO);
+    return Math.max(this.#playhead, this.#parts.services.frames.latest?.extent.end ?? ZERO);
   }
 
   get #playhead(): number {
@@ -142,7 +142,7 @@ export class AxisView {
 
   get #window(): TimeWindow {
     return snapToPixels(
-      this.#parts.axis.getState().shownAt(this.#now),
+      this.#parts.axis.getState().visibleRangeAt(this.#now),
       Math.max(1, this.#width),
       this.#plot.resolution,
     );
@@ -175,7 +175,7 @@ export class AxisView {
   }
 
   #shardPieces:
-    | { readonly of: ShardOverviewState["leaders"]; readonly list: readonly (readonly LeaderInterval[])[] }
+    | { readonly source: ShardOverviewState["leaders"]; readonly list: readonly (readonly LeaderInterval[])[] }
     | undefined;
 
   /** The leaders of each shard over time, while all shards are shown. */
@@ -183,19 +183,19 @@ export class AxisView {
     const { allShards } = this.#state;
     if (allShards === undefined) return undefined;
     const { leaders } = allShards;
-    if (this.#shardPieces?.of !== leaders) {
-      this.#shardPieces = { of: leaders, list: leaders.map(buildLeaderIntervals) };
+    if (this.#shardPieces?.source !== leaders) {
+      this.#shardPieces = { source: leaders, list: leaders.map(buildLeaderIntervals) };
       this.#paintedKey = "";
     }
     return this.#shardPieces.list;
   }
 
-  #outageBars: { readonly of: OutageHistory; readonly bars: OutageBars } | undefined;
+  #outageBars: { readonly source: OutageHistory; readonly bars: OutageBars } | undefined;
 
   get #outages(): OutageBars {
     const history = selectVisibleOutages(this.#state);
-    if (this.#outageBars?.of !== history) {
-      this.#outageBars = { of: history, bars: buildOutageBars(history, this.#state.clients.length) };
+    if (this.#outageBars?.source !== history) {
+      this.#outageBars = { source: history, bars: buildOutageBars(history, this.#state.clients.length) };
       this.#paintedKey = "";
     }
     return this.#outageBars.bars;
@@ -208,7 +208,7 @@ export class AxisView {
 
   /** Responds to a change of the store. New events are drawn with the next frame, a highlighted replica immediately. */
   readonly #onStoreChange = (state: ViewState, before: ViewState): void => {
-    if (selectEmphasisedReplica(state) !== selectEmphasisedReplica(before) || !state.playing) this.#draw();
+    if (selectEmphasisedReplica(state) !== selectEmphasisedReplica(before) || !state.isPlaying) this.#draw();
     this.#reader.refresh();
   };
 
@@ -219,13 +219,13 @@ export class AxisView {
     this.#shownFrame = frame;
     const { virtualNow } = frame;
     // Keep the playhead in view, unless the user has panned away from it during playback.
-    const isCarried = virtualNow !== before && (!frame.playing || wasInside);
+    const isCarried = virtualNow !== before && (!frame.isPlaying || wasInside);
     if (isCarried && !this.#isInside(virtualNow)) this.#parts.axis.getState().reveal(virtualNow, this.#now);
     this.#draw();
   };
 
   #isInside(time: number): boolean {
-    const { start, span } = this.#parts.axis.getState().shownAt(this.#now);
+    const { start, span } = this.#parts.axis.getState().visibleRangeAt(this.#now);
     return time >= start && time <= start + span;
   }
 
@@ -236,14 +236,14 @@ export class AxisView {
     const { window, width, now, playhead } = viewport;
     const playheadX = timeToX(window, width, playhead);
     this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
-    const { travelled, allShards, layout, showsProtocolMarks } = this.#state;
+    const { extent, allShards, layout, showsProtocolMarks } = this.#state;
     const marks = selectTimelineMarks(this.#state);
-    const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
-    const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
+    const last = allShards === undefined ? extent.lastSequence : marks.filter(({ at }) => at <= playhead).length - 1;
+    const lastEventSequence = playhead < now ? last : Number.POSITIVE_INFINITY;
     // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
     const shownMarks = layout.isTimelineExpanded || showsProtocolMarks ? marks : omitMinorMarks(marks);
-    this.#marks.draw({ marks: shownMarks, window, width, row: rows.marks, target, fact });
+    this.#marks.draw({ marks: shownMarks, window, width, row: rows.marks, target, lastEventSequence });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
     setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);
     this.#drawHairline(viewport);
@@ -273,13 +273,13 @@ export class AxisView {
       lanes,
       now: this.#now,
       playheadX,
-      ink: palette,
-      pieces: this.#bandPieces,
+      palette,
+      leaderIntervals: this.#bandPieces,
       greyTerms,
       shards,
       outages,
-      leaderless: this.#leaderless,
-      emphasised: this.#emphasisedId,
+      leaderlessConfig: this.#leaderless,
+      highlighted: this.#emphasisedId,
       xOf: (time: number) => timeToX(window, width, time),
     };
     paintAxis(context, scene, this.#past);

@@ -41,7 +41,7 @@ export function withRowClip(context: LaneContext, { width }: AxisPaintData, row:
 }
 
 /** Draws the line at the bottom of a lane. */
-export function paintBaseline(context: LaneContext, { width, ink }: AxisPaintData, row: AxisRow): void {
-  context.fillStyle = ink.line;
+export function paintBaseline(context: LaneContext, { width, palette }: AxisPaintData, row: AxisRow): void {
+  context.fillStyle = palette.line;
   context.fillRect(0, row.top + row.height - 1, width, 1);
 }

@@ -12,14 +12,14 @@ export function createLabelUpdater(root: HTMLElement) {
   const rows = (["band", "outages", ...LANES] as const).map((name) => ({
     name,
     value: root.querySelector(`[data-row="${name}"] dd`),
-    owner: root.querySelector(`[data-row="${name}"] span`),
+    replicaLabel: root.querySelector(`[data-row="${name}"] span`),
   }));
   return (values: LaneValues, texts: Readonly<Record<"band" | "outages", string>>, isPast: boolean) => {
     const lanes = formatLaneValues(values);
-    for (const { name, value, owner } of rows) {
+    for (const { name, value, replicaLabel } of rows) {
       const text: LaneText = name === "band" || name === "outages" ? { value: texts[name] } : lanes[name];
       if (value !== null) writeText(value, text.value);
-      if (owner !== null) writeText(owner, text.owner ?? "");
+      if (replicaLabel !== null) writeText(replicaLabel, text.replicaName ?? "");
     }
     root.toggleAttribute("data-past", isPast);
     root.toggleAttribute("data-lagging", (values.lag?.value ?? 0) > ORDINARY_LAG_MICROS);

@@ -18,7 +18,7 @@ export class LaneCache {
     if (lanes.length === 0) return;
     if (fitCanvas(this.#canvas, target.canvas, 1)) this.#isCacheValid = false;
     const cacheContext = this.#canvas.getContext("2d");
-    const next = { picture: data, lanes };
+    const next = { data, lanes };
     const refresh = this.#previous && planLaneRepaint(this.#previous, next);
     const isCacheValid = this.#isCacheValid;
     this.#previous = next;
@@ -27,7 +27,7 @@ export class LaneCache {
       for (const lane of lanes) lane.paintPast(target, 0);
       return;
     }
-    if (isCacheValid && refresh.by > 0) move(cacheContext, refresh.by);
+    if (isCacheValid && refresh.shift > 0) move(cacheContext, refresh.shift);
     paintFrom(cacheContext, next, isCacheValid ? refresh.from : 0);
     target.save();
     target.setTransform(1, 0, 0, 1, 0, 0);
@@ -46,8 +46,8 @@ function move(context: CanvasRenderingContext2D, shift: number): void {
 }
 
 /** Draws the lanes again from the horizontal position `from` to the right end. */
-function paintFrom(context: CanvasRenderingContext2D, { picture, lanes }: PaintedLanes, from: number): void {
-  const { pixelRatio, width, rows } = picture;
+function paintFrom(context: CanvasRenderingContext2D, { data, lanes }: PaintedLanes, from: number): void {
+  const { pixelRatio, width, rows } = data;
   // The left edge is rounded down to a whole pixel of the screen, because a pixel that is drawn twice would be darker.
   const left = Math.floor(from * pixelRatio) / pixelRatio;
   if (left >= width) return;

@@ -8,14 +8,14 @@ import { type CachedLane, SAMPLE_OVERDRAW_PX } from "./cachedLane.ts";
 
 /** The inputs of one paint. */
 export interface PaintedLanes {
-  readonly picture: AxisPaintData;
+  readonly data: AxisPaintData;
   readonly lanes: readonly CachedLane[];
 }
 
 /** How to bring the cached image up to date. */
 export interface LaneRepaint {
   /** How far to shift the image left, in device pixels. */
-  readonly by: number;
+  readonly shift: number;
   /** The x position, in CSS pixels, from which to repaint. */
   readonly from: number;
 }
@@ -26,28 +26,28 @@ const ROUNDING_TOLERANCE = 1e-3;
 /** Returns undefined if everything must be repainted. */
 export function planLaneRepaint(previous: PaintedLanes, next: PaintedLanes): LaneRepaint | undefined {
   if (!hasSameStyle(previous, next)) return undefined;
-  const { width, pixelRatio, window } = next.picture;
-  const exactShift = ((window.start - previous.picture.window.start) / window.span) * width * pixelRatio;
+  const { width, pixelRatio, window } = next.data;
+  const exactShift = ((window.start - previous.data.window.start) / window.span) * width * pixelRatio;
   const shift = Math.round(exactShift);
   if (shift < 0 || Math.abs(exactShift - shift) > ROUNDING_TOLERANCE) return undefined;
   let from = width - shift / pixelRatio;
   for (const [index, lane] of next.lanes.entries()) {
     const oldLane = previous.lanes[index];
-    const changedX = oldLane && findFirstChangedX(previous.picture, oldLane, lane, next.picture);
+    const changedX = oldLane && findFirstChangedX(previous.data, oldLane, lane, next.data);
     if (changedX === undefined) return undefined;
     from = Math.min(from, changedX);
   }
-  return from <= 0 ? undefined : { by: shift, from: from - SAMPLE_OVERDRAW_PX };
+  return from <= 0 ? undefined : { shift, from: from - SAMPLE_OVERDRAW_PX };
 }
 
 /** True when both pictures have the same sizes, colours and scales. */
 function hasSameStyle(previous: PaintedLanes, next: PaintedLanes): boolean {
-  const [oldData, newData] = [previous.picture, next.picture];
+  const [oldData, newData] = [previous.data, next.data];
   return (
     oldData.width === newData.width &&
     oldData.pixelRatio === newData.pixelRatio &&
-    oldData.ink === newData.ink &&
-    oldData.emphasised === newData.emphasised &&
+    oldData.palette === newData.palette &&
+    oldData.highlighted === newData.highlighted &&
     oldData.window.span === newData.window.span &&
     oldData.now <= newData.now &&
     previous.lanes.length === next.lanes.length &&

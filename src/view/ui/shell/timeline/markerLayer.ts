@@ -35,12 +35,12 @@ interface MarksCallbacks {
   /** Called with the texts and position of the mark that has the focus or pointer; with undefined if no mark has. */
   readonly label: (lines: readonly string[] | undefined, x: number) => void;
   /** Called when a marker is focused, to show the values at its time. */
-  readonly read: (mark: LaneMark) => void;
+  readonly onInspect: (mark: LaneMark) => void;
   /** Called when a marker is activated, to seek to it. */
-  readonly choose: (mark: LaneMark) => void;
+  readonly onActivate: (mark: LaneMark) => void;
   /** Called when no mark has the focus any more. */
-  readonly leave: () => void;
-  readonly words: (mark: LaneMark) => string;
+  readonly onLeave: () => void;
+  readonly describe: (mark: LaneMark) => string;
 }
 
 interface MarksPicture {
@@ -52,7 +52,7 @@ interface MarksPicture {
   /** Height of the area in which a mark can be touched, in CSS pixels from the top of the row. */
   readonly target: number;
   /** Sequence number of the last event up to the playhead. Later markers are dimmed. */
-  readonly fact: number;
+  readonly lastEventSequence: number;
 }
 
 type Cluster = MarkCluster<LaneMark>;
@@ -87,7 +87,7 @@ export class MarkerLayer {
   draw(data: MarksPicture): void {
     this.#data = data;
     const { window, width } = data;
-    const key = `${window.span} ${width} ${data.target} ${data.fact}`;
+    const key = `${window.span} ${width} ${data.target} ${data.lastEventSequence}`;
     const panDistance =
       this.#lastClustering === undefined
         ? Number.POSITIVE_INFINITY
@@ -121,14 +121,14 @@ export class MarkerLayer {
       nearbyMarks,
       (MIN_SPACING_PX / width) * window.span,
       (mark) => MARKER_SHAPES[mark.kind].rank,
-      ({ kind, at }, { chief, marks }) =>
+      ({ kind, at }, { mainMark, marks }) =>
         (kind === "lost" || kind === "atRisk") &&
-        kind === chief.kind &&
+        kind === mainMark.kind &&
         // A long series keeps a mark in the window after its first mark has scrolled away.
-        at - chief.at < window.span / 2 &&
-        at - (marks.at(-1) ?? chief).at < (MAX_SERIES_GAP_PX / width) * window.span,
+        at - mainMark.at < window.span / 2 &&
+        at - (marks.at(-1) ?? mainMark).at < (MAX_SERIES_GAP_PX / width) * window.span,
     );
-    const xs = this.#clusters.map((cluster) => timeToX(window, width, cluster.chief.at));
+    const xs = this.#clusters.map((cluster) => timeToX(window, width, cluster.mainMark.at));
     this.#labels = [];
     const focusedCluster = this.#svg.selectAll<SVGGElement, Cluster>("g").filter(isFocused).data()[0];
     this.#svg
@@ -136,8 +136,8 @@ export class MarkerLayer {
       .data(this.#clusters, (cluster) => cluster.marks[0]?.event.sequence ?? -1)
       .join((enter) => this.#enter(enter.append("g")))
       .order()
-      .attr("class", ({ chief }) => `time-mark time-mark-${chief.kind}`)
-      .classed("is-later", ({ chief }) => chief.event.sequence > data.fact)
+      .attr("class", ({ mainMark }) => `time-mark time-mark-${mainMark.kind}`)
+      .classed("is-later", ({ mainMark }) => mainMark.event.sequence > data.lastEventSequence)
       .attr("transform", (_, index) => `translate(${xs[index] ?? 0},${row.top + row.height / 2})`)
       .attr("aria-label", (cluster) => this.#lines(cluster).join(". "))
       .attr("tabindex", (cluster, index) =>
@@ -152,7 +152,7 @@ export class MarkerLayer {
         const characterWidth = CHARACTER_WIDTH_RATIO * row.height;
         const freeSpace = Math.min(gapBefore, x - (this.#labels.at(-1)?.right ?? 0));
         this.#labels.push(
-          drawMarker(select(element), cluster, { x, before: freeSpace, after: gapAfter, width, characterWidth }),
+          drawMarker(select(element), cluster, { x, gapBefore: freeSpace, gapAfter, width, characterWidth }),
         );
         const [left, right] = [Math.min(gapBefore / 2, HIT_RADIUS_PX), Math.min(gapAfter / 2, HIT_RADIUS_PX)];
         const hit = select(element).select(".time-mark-hit");
@@ -169,13 +169,13 @@ export class MarkerLayer {
     return selection
       .on("pointerenter focus", (_, cluster) => this.#showCluster(cluster))
       .on("pointerleave", this.#onLeave)
-      .on("click", (_, { chief }) => this.#callbacks.choose(chief));
+      .on("click", (_, { mainMark }) => this.#callbacks.onActivate(mainMark));
   }
 
   #lines({ marks }: Cluster): readonly string[] {
     const descriptions = marks
       .slice(0, MAX_TOOLTIP_EVENTS)
-      .map((mark) => `${formatClock(mark.at)}: ${this.#callbacks.words(mark)}`);
+      .map((mark) => `${formatClock(mark.at)}: ${this.#callbacks.describe(mark)}`);
     return marks.length > MAX_TOOLTIP_EVENTS
       ? [...descriptions, `and ${marks.length - MAX_TOOLTIP_EVENTS} more`]
       : descriptions;
@@ -184,13 +184,13 @@ export class MarkerLayer {
   #showCluster(cluster: Cluster): void {
     if (this.#data === undefined) return;
     const { window, width } = this.#data;
-    this.#callbacks.label(this.#lines(cluster), timeToX(window, width, cluster.chief.at));
+    this.#callbacks.label(this.#lines(cluster), timeToX(window, width, cluster.mainMark.at));
   }
 
   readonly #onFocusOut = (event: FocusEvent): void => {
     const { relatedTarget } = event;
     this.#onLeave();
-    if (!(relatedTarget instanceof Node && this.#svg.node()?.contains(relatedTarget))) this.#callbacks.leave();
+    if (!(relatedTarget instanceof Node && this.#svg.node()?.contains(relatedTarget))) this.#callbacks.onLeave();
   };
 
   readonly #onLeave = (): void => {
@@ -204,7 +204,7 @@ export class MarkerLayer {
     const cluster = this.#clusters[index];
     if (next !== undefined) this.#focus(elements, next);
     else if ((event.key === "Enter" || event.key === " ") && cluster !== undefined)
-      this.#callbacks.choose(cluster.chief);
+      this.#callbacks.onActivate(cluster.mainMark);
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -216,7 +216,7 @@ export class MarkerLayer {
     if (target === undefined || cluster === undefined) return;
     for (const element of elements) element.setAttribute("tabindex", element === target ? "0" : "-1");
     target.focus();
-    this.#callbacks.read(cluster.chief);
+    this.#callbacks.onInspect(cluster.mainMark);
   }
 }
 
@@ -231,8 +231,8 @@ function hasFocus(element: Element): boolean {
 /** The place of a mark, the free space on each side and the width of the axis, in CSS pixels. */
 interface MarkerSpace {
   readonly x: number;
-  readonly before: number;
-  readonly after: number;
+  readonly gapBefore: number;
+  readonly gapAfter: number;
   readonly width: number;
   readonly characterWidth: number;
 }
@@ -245,9 +245,9 @@ function nameMark({ kind, event: { fact } }: LaneMark): string {
 
 /** Returns "m1 and m2 killed", or undefined unless every mark is the crash of a known machine. */
 function nameKilledMachines(marks: readonly LaneMark[]): string | undefined {
-  const names = marks.flatMap(({ ofStore, event: { fact } }) =>
-    ofStore?.isAimed === false &&
-    ofStore.shard === undefined &&
+  const names = marks.flatMap(({ clusterWide, event: { fact } }) =>
+    clusterWide?.isAimed === false &&
+    clusterWide.shard === undefined &&
     fact.kind === "commandDone" &&
     fact.command.kind === "crash"
       ? machineName(fact.command.replicaId)
@@ -259,29 +259,30 @@ function nameKilledMachines(marks: readonly LaneMark[]): string | undefined {
 /** Draws the sign and the word of a mark. */
 function drawMarker(
   element: D3Selection<SVGGElement, Cluster, null, undefined>,
-  { chief, marks }: Cluster,
-  { x, before, after, width, characterWidth }: MarkerSpace,
+  { mainMark, marks }: Cluster,
+  { x, gapBefore, gapAfter, width, characterWidth }: MarkerSpace,
 ): MarkerLabel {
-  const { filled, stroked, cross } = MARKER_SHAPES[chief.kind];
-  const labels = marks.filter((mark) => mark.kind === chief.kind).map((mark) => mark.label);
+  const { filled, stroked, cross } = MARKER_SHAPES[mainMark.kind];
+  const labels = marks.filter((mark) => mark.kind === mainMark.kind).map((mark) => mark.label);
   const labelCount = labels.length;
   // "€10 ×2" would be wrong for the two sides of a conflict.
-  const sides = chief.kind === "text" && new Set(labels).size > 1 ? labels.join(", ") : undefined;
-  const count = labelCount > 1 && after > 34 && sides === undefined ? `×${labelCount}` : "";
-  const label = chief.kind === "members" && chief.label !== undefined ? withShownNames(chief.label) : chief.label;
+  const sides = mainMark.kind === "text" && new Set(labels).size > 1 ? labels.join(", ") : undefined;
+  const count = labelCount > 1 && gapAfter > 34 && sides === undefined ? `×${labelCount}` : "";
+  const label =
+    mainMark.kind === "members" && mainMark.label !== undefined ? withShownNames(mainMark.label) : mainMark.label;
   // The label of one membership change or mode switch would be wrong for a group of several.
   const labelText =
-    labelCount > 1 && (chief.kind === "members" || chief.kind === "mode")
-      ? MARKER_LABELS[chief.kind]
-      : (sides ?? label ?? nameMark(chief));
+    labelCount > 1 && (mainMark.kind === "members" || mainMark.kind === "mode")
+      ? MARKER_LABELS[mainMark.kind]
+      : (sides ?? label ?? nameMark(mainMark));
   const measure = (characters: number): number => 12 + characterWidth * (characters + 1);
-  const spaceRight = Math.min(after, width - x);
+  const spaceRight = Math.min(gapAfter, width - x);
   const killedNames = nameKilledMachines(marks);
   const showsKilledNames = killedNames !== undefined && spaceRight > measure(killedNames.length);
   const neededWidth = measure(labelText.length + count.length);
   const fitsRight = spaceRight > neededWidth;
   // A word on the left keeps its distance from the previous mark, to which it would otherwise seem to belong.
-  const isLeft = !fitsRight && before > neededWidth + MIN_SPACING_PX;
+  const isLeft = !fitsRight && gapBefore > neededWidth + MIN_SPACING_PX;
   const hasRoom = fitsRight || isLeft;
   element
     .select(".time-mark-shape")
@@ -290,7 +291,7 @@ function drawMarker(
   element.select(".time-mark-cross").attr("d", cross ?? "");
   const countedLabel = hasRoom ? `${labelText}${count === "" ? "" : ` ${count}`}` : count;
   // The band of terms below the marks already shows elections and names their winners.
-  const isInBand = label === undefined && (chief.kind === "leader" || chief.kind === "election");
+  const isInBand = label === undefined && (mainMark.kind === "leader" || mainMark.kind === "election");
   const shownText = isInBand ? "" : showsKilledNames ? killedNames : countedLabel;
   const text = element
     .select<SVGTextElement>(".time-mark-text")

@@ -1,5 +1,5 @@
 /** Samples the timeline's metrics for the table, and exports them as CSV or Prometheus text. */
-import { later, type Micros, micros } from "../../../../base/units.ts";
+import { type Micros, maxTime, micros } from "../../../../base/units.ts";
 import { formatCsv } from "../../../../data/formats/csv.ts";
 import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
 import { bucketLength, bucketsBetween } from "../../../layout/timeline/writeBuckets.ts";
@@ -24,9 +24,9 @@ export function sampleLaneValues({
   );
 }
 
-function writeStatistics({ lanes, travelled }: ViewState): readonly IntervalStats[] {
-  const length = bucketLength({ start: 0, span: travelled.end });
-  return bucketsBetween(lanes.writes, 0, travelled.end, length).map(({ from, p50, p99, availability }) => ({
+function writeStatistics({ lanes, extent }: ViewState): readonly IntervalStats[] {
+  const length = bucketLength({ start: 0, span: extent.end });
+  return bucketsBetween(lanes.writes, 0, extent.end, length).map(({ from, p50, p99, availability }) => ({
     at: micros(from),
     p50,
     p99,
@@ -44,7 +44,7 @@ export function saveSeries(state: ViewState, format: "csv" | "prometheus"): void
     download(`${name}.csv`, new Blob([formatCsv(buildMetricRows(state, intervals))], { type: "text/csv" }));
     return;
   }
-  const zero = computeStartTimestamp(Date.now(), later(state.travelled.end, state.virtualNow));
+  const zero = computeStartTimestamp(Date.now(), maxTime(state.extent.end, state.virtualNow));
   const text = formatOpenMetrics(collectMetrics(state, intervals), zero);
   download(`${name}.prom`, new Blob([text], { type: "application/openmetrics-text" }));
 }

@@ -44,8 +44,8 @@ export function paintAxis(context: CanvasRenderingContext2D, data: AxisPaintData
   context.clip();
   paintGuideLines(context, data);
   if (data.shards !== undefined) paintShardLeaders(context, data, data.shards);
-  else if (data.leaderless === undefined) paintLeaderBand(context, data, rows.band);
-  else paintCoordinatorBand(context, data, rows.band, data.leaderless);
+  else if (data.leaderlessConfig === undefined) paintLeaderBand(context, data, rows.band);
+  else paintCoordinatorBand(context, data, rows.band, data.leaderlessConfig);
   context.restore();
   const lanes = buildCachedLanes(data);
   cache.paint(context, data, lanes);
@@ -61,12 +61,15 @@ export function paintAxis(context: CanvasRenderingContext2D, data: AxisPaintData
 const FUTURE_OPACITY = 0.4;
 
 /** Dims the axis between the playhead and the end of the run. */
-function dimFuture(context: CanvasRenderingContext2D, { width, rows, ink, playheadX, now, xOf }: AxisPaintData): void {
+function dimFuture(
+  context: CanvasRenderingContext2D,
+  { width, rows, palette, playheadX, now, xOf }: AxisPaintData,
+): void {
   const from = Math.max(0, playheadX);
   const endX = Math.min(width, xOf(now));
   if (endX - from < 1) return;
   context.globalAlpha = 1 - FUTURE_OPACITY;
-  context.fillStyle = ink.panel;
+  context.fillStyle = palette.panel;
   const bottom = rows.ruler?.top ?? rows.height;
   context.fillRect(from, rows.band.top, endX - from, bottom - rows.band.top);
   context.globalAlpha = 1;
@@ -75,9 +78,12 @@ function dimFuture(context: CanvasRenderingContext2D, { width, rows, ink, playhe
 /** Kinds of marks with a thin line through all lanes, because they change the values there. */
 const GUIDE_LINE_KINDS: ReadonlySet<MarkKind> = new Set<MarkKind>(["crash", "restart", "partition", "heal"]);
 
-function paintGuideLines(context: CanvasRenderingContext2D, { lanes, window, rows, ink, xOf }: AxisPaintData): void {
+function paintGuideLines(
+  context: CanvasRenderingContext2D,
+  { lanes, window, rows, palette, xOf }: AxisPaintData,
+): void {
   if (rows.ruler === undefined) return;
-  context.fillStyle = ink.line;
+  context.fillStyle = palette.line;
   const { from, to } = indicesBetween(lanes.marks, window.start, window.start + window.span);
   for (const mark of lanes.marks.slice(from, to)) {
     if (!GUIDE_LINE_KINDS.has(mark.kind)) continue;
@@ -90,19 +96,19 @@ function paintGuideLines(context: CanvasRenderingContext2D, { lanes, window, row
 const HANDLE = 9;
 
 function paintRuler(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
-  const { width, window, ink, xOf } = data;
+  const { width, window, palette, xOf } = data;
   const nowX = data.playheadX;
-  context.fillStyle = ink.lineStrong;
+  context.fillStyle = palette.lineStrong;
   context.fillRect(0, row.top - 1, width, 1);
-  context.font = ink.label;
+  context.font = palette.label;
   for (const { at, label } of timeTicks(window, width)) {
     const x = xOf(at);
     if (label === undefined || x < -1 || x > width + 1) continue;
-    const halfWidth = textWidth(context, ink, "label", label) / 2;
+    const halfWidth = textWidth(context, palette, "label", label) / 2;
     if ((at > 0 && x < halfWidth) || x + halfWidth > width) continue;
     // The playhead's handle would cover this label, and the clock shows that time anyway.
     if (Math.abs(x - nowX) < halfWidth + HANDLE) continue;
-    context.fillStyle = ink.ink3;
+    context.fillStyle = palette.ink3;
     context.fillText(label, at === 0 ? x : x - halfWidth, row.top + row.height / 2 + 1);
   }
 }

@@ -19,7 +19,7 @@ type MarkContext = Pick<
 /** A hollow mark is a write whose coordinator is unknown. */
 export function paintCoordinatorBand(
   context: MarkContext,
-  { lanes, window, width, ink, xOf }: AxisPaintData,
+  { lanes, window, width, palette, xOf }: AxisPaintData,
   row: AxisRow,
   cluster: ClusterConfig,
 ): void {
@@ -37,14 +37,14 @@ export function paintCoordinatorBand(
     if (left === lastX) continue;
     lastX = left;
     const hue = writer === undefined ? undefined : coordinatorHue(writer, cluster);
-    const edge = hue === undefined ? ink.lineStrong : (ink.edge[hue] ?? ink.ink);
+    const edge = hue === undefined ? palette.lineStrong : (palette.edge[hue] ?? palette.ink);
     if (markWidth < MIN_OUTLINED_WIDTH) {
       context.fillStyle = edge;
       context.fillRect(left, top, markWidth, height);
       continue;
     }
     if (hue !== undefined) {
-      context.fillStyle = ink.hue[hue] ?? ink.ink;
+      context.fillStyle = palette.hue[hue] ?? palette.ink;
       context.fillRect(left, top, markWidth, height);
     }
     context.strokeStyle = edge;

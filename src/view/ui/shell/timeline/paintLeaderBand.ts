@@ -11,7 +11,7 @@ import {
   leaderIntervalsBetween,
 } from "../../../layout/timeline/leaderIntervals.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
-import { nameAsOf, shownName } from "../../../names/shownNames.ts";
+import { shownName, withNamesAsOf } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { GREY_HUE, stableTermHues, type TermHues } from "../../drawing/figures/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
@@ -22,14 +22,14 @@ import { textWidth } from "./textWidths.ts";
 const TEXT_MARGIN = 8;
 
 export function paintLeaderBand(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
-  const { window, now, ink } = data;
+  const { window, now, palette } = data;
   const endAt = Math.min(now, window.start + window.span);
   const stable = stableTermHues(data.lanes.leaderships);
   const hues: TermHues = (term) => (data.greyTerms?.includes(term) ? GREY_HUE : stable(term));
   const labelledTerms = new Set<number>();
-  const termRows = assignLeaderRows(data.pieces);
+  const termRows = assignLeaderRows(data.leaderIntervals);
   const rowCount = row.height >= 2 * data.rows.labelHeight ? 2 : 1;
-  for (const interval of leaderIntervalsBetween(data.pieces, window.start, endAt)) {
+  for (const interval of leaderIntervalsBetween(data.leaderIntervals, window.start, endAt)) {
     const left = Math.max(-2, data.xOf(interval.from));
     const right = Math.min(data.xOf(endAt), data.xOf(interval.to), data.width + 2);
     const box = { left, right, top: row.top, height: row.height };
@@ -37,22 +37,22 @@ export function paintLeaderBand(context: CanvasRenderingContext2D, data: AxisPai
     const height = row.height / Math.max(rowCount, leaderships.length);
     const keepsRows = leaderships.every(({ term }) => (termRows.get(term) ?? 0) < rowCount);
     const isCrowded = leaderships.length > rowCount;
-    if (leaderships.length === 0) paintGap(context, ink, { ...box, height });
+    if (leaderships.length === 0) paintGap(context, palette, { ...box, height });
     for (const [index, leadership] of leaderships.entries()) {
       const bar = {
         ...box,
         top: row.top + height * (keepsRows ? (termRows.get(leadership.term) ?? 0) : index),
         height,
       };
-      paintTermBar(context, ink, hues(leadership.term), bar);
+      paintTermBar(context, palette, hues(leadership.term), bar);
       if (
         !isCrowded &&
         !labelledTerms.has(leadership.term) &&
-        paintName(context, ink, leadership, hues(leadership.term), bar)
+        paintName(context, palette, leadership, hues(leadership.term), bar)
       )
         labelledTerms.add(leadership.term);
     }
-    if (isCrowded) paintNumbers(context, ink, leaderships, box);
+    if (isCrowded) paintNumbers(context, palette, leaderships, box);
   }
 }
 
@@ -67,7 +67,7 @@ export function paintShardLeaders(
   data: AxisPaintData,
   shards: readonly (readonly LeaderInterval[])[],
 ): void {
-  const { window, now, ink, xOf } = data;
+  const { window, now, palette, xOf } = data;
   const { band } = data.rows;
   const endAt = Math.min(now, window.start + window.span);
   const height = band.height / shards.length;
@@ -80,11 +80,11 @@ export function paintShardLeaders(
       if (newest === undefined) continue;
       const left = Math.max(-2, xOf(from));
       const right = Math.min(xOf(endAt), xOf(to));
-      context.fillStyle = ink.edge[hues(newest.term)] ?? ink.ink;
+      context.fillStyle = palette.edge[hues(newest.term)] ?? palette.ink;
       context.fillRect(left, row.top, Math.max(1, right - left), row.height);
     }
     paintShardOutages(context, data, shard, row);
-    if (height >= MIN_LABELLED_HEIGHT_PX) paintShardName(context, ink, shardName(shard), row.top, height);
+    if (height >= MIN_LABELLED_HEIGHT_PX) paintShardName(context, palette, shardName(shard), row.top, height);
   }
 }
 
@@ -160,7 +160,7 @@ function paintName(
   );
   if (text === undefined) return false;
   const margin = Math.min(TEXT_MARGIN, (maxWidth - textWidth(context, palette, "strong", text)) / 2);
-  context.fillStyle = palette.on[hue] ?? palette.ink;
+  context.fillStyle = palette.onHue[hue] ?? palette.ink;
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
   return text.endsWith(leader);
 }
@@ -188,5 +188,5 @@ function paintNumbers(
 }
 
 function nameLeader({ from, replicaId }: Leadership): string {
-  return nameAsOf(from, () => shownName(replicaId));
+  return withNamesAsOf(from, () => shownName(replicaId));
 }

@@ -30,11 +30,11 @@ function placeBars({ outages, now, width, xOf }: AxisPaintData, bars: readonly O
 /** Writes that were merely slow get only an outline. */
 function paintBar(
   context: CanvasRenderingContext2D,
-  { ink }: AxisPaintData,
+  { palette }: AxisPaintData,
   { bar, left, right }: PlacedBar,
   { top, height }: AxisRow,
 ): void {
-  context.fillStyle = bar.isSlow && height >= MIN_HATCHED_HEIGHT ? ink.panel : ink.amber;
+  context.fillStyle = bar.isSlow && height >= MIN_HATCHED_HEIGHT ? palette.panel : palette.amber;
   context.fillRect(left, top, right - left, height);
   if (height < MIN_HATCHED_HEIGHT) return;
   context.beginPath();
@@ -44,34 +44,34 @@ function paintBar(
     context.lineTo(end, top + height - (end - x));
   }
   context.lineWidth = 1;
-  context.strokeStyle = ink.onAmber;
+  context.strokeStyle = palette.onAmber;
   context.globalAlpha = HATCH_OPACITY;
   context.stroke();
   context.globalAlpha = 1;
-  context.strokeStyle = ink.amberText;
+  context.strokeStyle = palette.amberText;
   context.strokeRect(left + 0.5, top + 0.5, right - left - 1, height - 1);
 }
 
 /** Writes the longest label that fits inside the bar, or else in the free space before it, from `minX` on. */
 function paintLabel(
   context: CanvasRenderingContext2D,
-  { ink, outages, now }: AxisPaintData,
+  { palette, outages, now }: AxisPaintData,
   { bar, left, right }: PlacedBar,
   { top, height }: AxisRow,
   minX: number,
 ): void {
   for (const label of listOutageLabels(bar, outages.knownUntil ?? now)) {
-    const width = textWidth(context, ink, "strong", label) + 2 * TEXT_MARGIN;
+    const width = textWidth(context, palette, "strong", label) + 2 * TEXT_MARGIN;
     const isInside = width + 2 <= right - left;
     // The extra margin keeps a label nearer to its own bar than to the previous bar.
     if (!isInside && width + 2 * TEXT_MARGIN > left - minX) continue;
     // The label's background covers the hatching, or the lag that rises behind the row.
     const isOnAmber = isInside && !bar.isSlow;
-    context.fillStyle = isOnAmber ? ink.amber : ink.panel;
+    context.fillStyle = isOnAmber ? palette.amber : palette.panel;
     if (isInside) context.fillRect(left + 1, top + 1, right - left - 2, height - 2);
     else context.fillRect(left - width, top, width, height);
-    context.font = ink.strong;
-    context.fillStyle = isOnAmber ? ink.onAmber : ink.amberText;
+    context.font = palette.strong;
+    context.fillStyle = isOnAmber ? palette.onAmber : palette.amberText;
     context.fillText(label, (isInside ? left + 1 : left - width) + TEXT_MARGIN, top + (height + 1) / 2);
     return;
   }
@@ -79,7 +79,7 @@ function paintLabel(
 
 /** Draws the row of outages below the leaders. */
 export function paintOutageRow(context: CanvasRenderingContext2D, data: AxisPaintData): void {
-  const { outages, rows, ink } = data;
+  const { outages, rows, palette } = data;
   const row = { top: rows.outages.top + 1, height: rows.outages.height - 1 };
   let minX = 0;
   for (const bar of placeBars(data, outages.overall)) {
@@ -92,9 +92,9 @@ export function paintOutageRow(context: CanvasRenderingContext2D, data: AxisPain
   const [oldest] = outages.overall;
   if (outages.omitted === 0 || oldest === undefined || row.height < MIN_LABELLED_HEIGHT) return;
   const note = describeOmittedOutages(outages.omitted);
-  if (textWidth(context, ink, "label", note) + TEXT_MARGIN > data.xOf(oldest.from)) return;
-  context.font = ink.label;
-  context.fillStyle = ink.ink2;
+  if (textWidth(context, palette, "label", note) + TEXT_MARGIN > data.xOf(oldest.from)) return;
+  context.font = palette.label;
+  context.fillStyle = palette.ink2;
   context.fillText(note, 0, row.top + row.height / 2);
 }
 

@@ -78,22 +78,22 @@ export function placePeakLabel(
  */
 export function paintPeakLabels(
   context: CanvasRenderingContext2D,
-  { ink, rows, emphasised, width }: AxisPaintData,
+  { palette, rows, highlighted, width }: AxisPaintData,
   row: AxisRow,
-  { shape, least, format }: { shape: LineShape; least: number; format: (value: number) => string },
+  { shape, minPeak, format }: { shape: LineShape; minPeak: number; format: (value: number) => string },
 ): void {
   const occupied: { left: number; right: number }[] = [];
   const { xs, count, extreme } = shape.columns;
   const visible = { ...shape, end: Math.min(width, shape.end) };
-  context.font = ink.label;
-  context.fillStyle = ink.ink;
-  for (const peak of findPeaks(shape, least)) {
+  context.font = palette.label;
+  context.fillStyle = palette.ink;
+  for (const peak of findPeaks(shape, minPeak)) {
     const column = xs.indexOf(peak.x);
     // The label of a peak below another replica's curve would seem to belong to that curve.
     const isCovered = peak.y - shape.heightOf(extreme[column] ?? 0) > MERGE_DISTANCE_PX;
     if (isCovered || (column === count - 1 && shape.end <= width)) continue;
-    const text = `${formatReplicaNames(peak.slots, emphasised)}: ${format(peak.value)}`;
-    const length = textWidth(context, ink, "label", text);
+    const text = `${formatReplicaNames(peak.slots, highlighted)}: ${format(peak.value)}`;
+    const length = textWidth(context, palette, "label", text);
     const top = Math.max(row.top, rows.outages.top + rows.outages.height, peak.y - rows.labelHeight);
     const left = placePeakLabel(visible, peak.x, length, top + rows.labelHeight);
     if (left === undefined) continue;

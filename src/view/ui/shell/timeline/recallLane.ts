@@ -9,7 +9,7 @@ import { paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaL
 import { paintScaleLabel } from "./scaleLabel.ts";
 
 /** The lowest recall is drawn when several samples are on the same pixel. */
-const STYLE = { rowOf: ({ recall }: RecallSample) => recall, keeps: "lowest" } as const;
+const STYLE = { replicaValuesOf: ({ recall }: RecallSample) => recall, extreme: "lowest" } as const;
 
 /**
  * The lane of recall: for every replica, the share of the true neighbours that its searches find. The scale begins at
@@ -23,7 +23,7 @@ export function recallLane(data: AxisPaintData, row: AxisRow): CachedLane {
   const columns = downsampleToColumns(source, STYLE, window, width);
   const floor = recallFloor(extremeValue(columns, "lowest") ?? 1);
   const heightOf = (recall: number) => row.top + 6 + ((1 - recall) / (1 - floor)) * (row.height - 8);
-  const shape = { columns, hasSteps: true, holds: true, heightOf, end: data.xOf(now) };
+  const shape = { columns, hasSteps: true, extendsToGap: true, heightOf, end: data.xOf(now) };
   return {
     row,
     source,
@@ -33,7 +33,7 @@ export function recallLane(data: AxisPaintData, row: AxisRow): CachedLane {
         const first = columnBefore(columns, left - SAMPLE_OVERDRAW_PX);
         paintReplicaLines(context, data, shape, first);
         setLinePath(context, shape, columns.extreme, first);
-        strokeLine(context, data.ink.ink2, 1.75);
+        strokeLine(context, data.palette.ink2, 1.75);
         paintHighlightedLine(context, data, shape, first);
       }),
     paintFrame: (context) => {

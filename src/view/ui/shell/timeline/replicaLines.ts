@@ -8,11 +8,16 @@ import { type LineShape, traceLine } from "./traceLine.ts";
 const MAX_NAMES_PER_LABEL = 3;
 
 /** Paints each replica's line, starting at column `first`. */
-export function paintReplicaLines(context: LaneContext, { ink }: AxisPaintData, shape: LineShape, first: number): void {
+export function paintReplicaLines(
+  context: LaneContext,
+  { palette }: AxisPaintData,
+  shape: LineShape,
+  first: number,
+): void {
   context.globalAlpha = 0.8;
   for (const values of shape.columns.lines) {
     setLinePath(context, shape, values, first);
-    strokeLine(context, ink.ink3, 1);
+    strokeLine(context, palette.ink3, 1);
   }
   context.globalAlpha = 1;
 }
@@ -20,15 +25,15 @@ export function paintReplicaLines(context: LaneContext, { ink }: AxisPaintData, 
 /** Draws the line of the highlighted replica on top of the other ones, from column `first` on. */
 export function paintHighlightedLine(
   context: LaneContext,
-  { emphasised, ink }: AxisPaintData,
+  { highlighted, palette }: AxisPaintData,
   shape: LineShape,
   first: number,
 ): void {
-  const line = emphasised === undefined ? undefined : shape.columns.lines[slotOf(emphasised)];
+  const line = highlighted === undefined ? undefined : shape.columns.lines[slotOf(highlighted)];
   if (line === undefined) return;
   setLinePath(context, shape, line, first);
-  strokeLine(context, ink.panel, 4);
-  strokeLine(context, ink.ink, 1.75);
+  strokeLine(context, palette.panel, 4);
+  strokeLine(context, palette.ink, 1.75);
 }
 
 /** Replaces the path of `context` by the line of `values`, from column `first` on. */

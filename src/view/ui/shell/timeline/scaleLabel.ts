@@ -8,13 +8,13 @@ const LABEL_GAP_PX = 4;
 /** Writes `range` over the oldest part of the lane. */
 export function paintScaleLabel(
   context: CanvasRenderingContext2D,
-  { ink }: AxisPaintData,
+  { palette }: AxisPaintData,
   row: AxisRow,
   range: string,
 ): void {
-  context.font = ink.label;
-  context.fillStyle = ink.panel;
-  context.fillRect(0, row.top, textWidth(context, ink, "label", range) + LABEL_GAP_PX, row.height - 1);
-  context.fillStyle = ink.ink2;
+  context.font = palette.label;
+  context.fillStyle = palette.panel;
+  context.fillRect(0, row.top, textWidth(context, palette, "label", range) + LABEL_GAP_PX, row.height - 1);
+  context.fillStyle = palette.ink2;
   context.fillText(range, 0, row.top + row.height / 2);
 }

@@ -10,7 +10,7 @@ export interface LineShape {
   /** True for values that stay the same until the next sample, false for values that grow with time. */
   readonly hasSteps: boolean;
   /** True if the last value before a gap lasts until the gap; false if the line ends at that value. */
-  readonly holds: boolean;
+  readonly extendsToGap: boolean;
   readonly heightOf: (value: number) => number;
   /** Horizontal position in CSS pixels up to which the last value lasts. */
   readonly end: number;
@@ -27,7 +27,7 @@ const MIN_SEGMENT_PX = 0.01;
  */
 export function traceLine(
   pen: LinePen,
-  { columns, hasSteps, holds, heightOf, end }: LineShape,
+  { columns, hasSteps, extendsToGap, heightOf, end }: LineShape,
   values: Float64Array,
   first: number,
   floor?: number,
@@ -49,7 +49,7 @@ export function traceLine(
     const columnX = columns.xs[column] ?? Number.NaN;
     const height = heightOf(values[column] ?? Number.NaN);
     if (Number.isNaN(height)) {
-      if (isDown) endLine(holds ? columnX : x);
+      if (isDown) endLine(extendsToGap ? columnX : x);
     } else if (!isDown) {
       if (floor === undefined) pen.moveTo(columnX, height);
       else {

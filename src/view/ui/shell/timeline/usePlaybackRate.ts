@@ -39,8 +39,8 @@ export function usePlaybackRate() {
 
 /** The playback speed that the run reaches, if that has been clearly below `rate` for some time; else undefined. */
 export function useSpeedShortfall(rate: number): number | undefined {
-  const actualRate = useView(({ playing, playbackRate, reachedRate }) =>
-    playing && isSameRate(playbackRate, rate) && reachedRate < MIN_SPEED_RATIO * playbackRate
+  const actualRate = useView(({ isPlaying, playbackRate, actualRate: reachedRate }) =>
+    isPlaying && isSameRate(playbackRate, rate) && reachedRate < MIN_SPEED_RATIO * playbackRate
       ? Number(reachedRate.toPrecision(2))
       : undefined,
   );

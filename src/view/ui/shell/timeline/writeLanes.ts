@@ -38,19 +38,19 @@ export function writesLane(data: AxisPaintData, row: AxisRow): CachedLane {
 
 function paintDots(
   context: LaneContext,
-  { ink, xOf }: AxisPaintData,
+  { palette, xOf }: AxisPaintData,
   row: AxisRow,
   { samples, from, to }: LaneSource<WriteSample>,
   left: number,
 ): void {
-  context.fillStyle = ink.ink2;
+  context.fillStyle = palette.ink2;
   for (const write of samples.slice(from, to)) {
     const x = xOf(write.at);
     if (x < left - SAMPLE_OVERDRAW_PX) continue;
     if (isUnacknowledged(write)) {
       context.beginPath();
       context.arc(x, row.top + RING + 1, RING, 0, 2 * Math.PI);
-      strokeLine(context, ink.ink, 1.75);
+      strokeLine(context, palette.ink, 1.75);
     } else {
       context.fillRect(x - DOT, heightOf(row, write.latency) - DOT, 2 * DOT, 2 * DOT);
     }
@@ -68,7 +68,7 @@ function bucketsOf({ lanes, window, now }: AxisPaintData): readonly WriteBucket[
 
 /** Draws the median latency as a thin line and the 99th percentile as a thick one. */
 export function paintQuantiles(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
-  const { ink, xOf, now } = data;
+  const { palette, xOf, now } = data;
   const buckets = bucketsOf(data);
   const layOutQuantile = (quantileOf: (bucket: WriteBucket) => number | undefined) => {
     context.beginPath();
@@ -81,9 +81,9 @@ export function paintQuantiles(context: CanvasRenderingContext2D, data: AxisPain
   };
   withRowClip(context, data, row, () => {
     layOutQuantile(({ p50 }) => p50);
-    strokeLine(context, ink.ink2, 1);
+    strokeLine(context, palette.ink2, 1);
     layOutQuantile(({ p99 }) => p99);
-    strokeLine(context, ink.ink, 2);
+    strokeLine(context, palette.ink, 2);
   });
   paintBaseline(context, data, row);
   paintScaleLabel(context, data, row, LATENCY_RANGE);
@@ -91,18 +91,18 @@ export function paintQuantiles(context: CanvasRenderingContext2D, data: AxisPain
 
 /** Draws the share of writes that were acknowledged. The missing part up to 100 % is dark. */
 export function paintAvailability(context: CanvasRenderingContext2D, data: AxisPaintData, row: AxisRow): void {
-  const { ink, xOf, now } = data;
+  const { palette, xOf, now } = data;
   const height = row.height - 4;
   withRowClip(context, data, row, () => {
     for (const { from, length, availability } of bucketsOf(data)) {
       const left = xOf(from);
       const width = Math.max(1, Math.min(xOf(from + length), xOf(now)) - left);
       const missing = (1 - availability) * height;
-      context.fillStyle = ink.lineStrong;
+      context.fillStyle = palette.lineStrong;
       context.globalAlpha = 0.6;
       context.fillRect(left, row.top + 3 + missing, width, height - missing);
       context.globalAlpha = 1;
-      context.fillStyle = ink.ink;
+      context.fillStyle = palette.ink;
       context.fillRect(left, row.top + 3, width, missing);
     }
   });

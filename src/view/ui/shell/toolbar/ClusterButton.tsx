@@ -2,7 +2,7 @@ import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
-import { waitsForR, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { usesReadQuorum, usesWriteQuorum } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
@@ -25,15 +25,15 @@ export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode
   const title = useMatchingPreset()?.shortTitle ?? (names === "size" ? undefined : SHORT_MODE_TITLES[mode]);
   const size = shards === undefined ? plural(replicaCount, "replica") : `${plural(shards, "shard")} × ${replicaCount}`;
   const quorums = [
-    { letter: "W", value: writeQuorum, applies: waitsForW(cluster) },
-    { letter: "R", value: readQuorum, applies: waitsForR(cluster) },
+    { letter: "W", value: writeQuorum, applies: usesWriteQuorum(cluster) },
+    { letter: "R", value: readQuorum, applies: usesReadQuorum(cluster) },
   ].filter(({ value }) => value !== defaultQuorumSize(replicaCount));
   const formatLabel = (shownQuorums: typeof quorums): string =>
     [title ?? [], size, shownQuorums.map(({ letter, value }) => `${letter} ${value}`)].flat().join(", ");
   const label = formatLabel(quorums.filter(({ applies }) => applies));
   return (
     <ToolbarShowsModes value={names === "size"}>
-      <PopupButton className="bar-cluster" name={`Cluster: ${label}`} opens="dialog" popup={ClusterPopup}>
+      <PopupButton className="bar-cluster" name={`Cluster: ${label}`} popupKind="dialog" popup={ClusterPopup}>
         <span data-longest={names === "size" ? formatLabel(quorums) : undefined}>
           {names === "mode" ? title : label}
         </span>

@@ -70,17 +70,17 @@ function ShardsIcon({ width }: { readonly width: number }) {
 interface ChoiceProps {
   readonly ref?: Ref<HTMLButtonElement> | undefined;
   readonly name: string;
-  readonly words: string;
+  readonly label: string;
   readonly digit?: number | undefined;
   readonly isChosen?: boolean;
-  /** Why the option cannot be chosen. The reason replaces `words`. */
+  /** Why the option cannot be chosen. The reason replaces `label`. */
   readonly unavailable?: string | undefined;
   readonly onChoose: () => void;
   readonly children: ReactNode;
 }
 
 /** One option in the list, with its icon and digit shortcut. */
-function Choice({ ref, name, words, digit, isChosen, unavailable, onChoose, children }: ChoiceProps) {
+function Choice({ ref, name, label, digit, isChosen, unavailable, onChoose, children }: ChoiceProps) {
   return (
     <li>
       <button
@@ -93,7 +93,7 @@ function Choice({ ref, name, words, digit, isChosen, unavailable, onChoose, chil
         {children}
         <span className="grow">
           <strong className="bold block">{name}</strong>
-          <span className="block small">{unavailable ?? words}</span>
+          <span className="block small">{unavailable ?? label}</span>
         </span>
         {digit === undefined ? null : <kbd className="medium">{digit}</kbd>}
       </button>
@@ -135,7 +135,7 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
           <Choice
             key={name}
             name={name}
-            words={`Replicas: ${regionList}.`}
+            label={`Replicas: ${regionList}.`}
             isChosen={regionList === current}
             onChoose={start}
           >
@@ -143,14 +143,14 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
           </Choice>
         );
       })}
-      <Choice name="Other regions…" words="Choose your own regions, or none." onChoose={openForm}>
+      <Choice name="Other regions…" label="Choose your own regions, or none." onChoose={openForm}>
         {icon}
       </Choice>
     </>
   );
 }
 
-export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupProps) {
+export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: PopupProps) {
   const services = useServices();
   const cluster = useView((state) => state.config?.cluster);
   const shards = useView((state) => state.sharded?.config);
@@ -183,8 +183,8 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
   };
   const pressEarly = useEffectEvent((key: string) => void press(key));
   useEffect(() => {
-    if (isOpen && early !== undefined) pressEarly(early);
-  }, [isOpen, early]);
+    if (isOpen && earlyKey !== undefined) pressEarly(earlyKey);
+  }, [isOpen, earlyKey]);
   // Close any what-if preview, because the popup shows and changes the real run.
   useEffect(() => {
     if (isOpen) services.store.getState().resetWhatIf();
@@ -226,7 +226,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
                   key={kind}
                   ref={kind === chosenMode ? chosenRef : undefined}
                   name={MODE_TITLES[kind]}
-                  words={describeReplicationMode(kind, cluster)}
+                  label={describeReplicationMode(kind, cluster)}
                   digit={index + 1}
                   isChosen={kind === chosenMode}
                   onChoose={() => choose(kind)}
@@ -237,7 +237,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
               <ShardedChoice
                 ref={shards === undefined && listsModes ? undefined : chosenRef}
                 name="Sharded cluster"
-                words={describeShards(shards)}
+                label={describeShards(shards)}
                 digit={listsModes ? MODE_DISPLAY_ORDER.length + 1 : undefined}
                 isChosen={shards !== undefined}
                 onChoose={chooseShards}

@@ -5,8 +5,8 @@ import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/pr
 import {
   metadataOf,
   replicasToAcknowledge,
-  waitsForR,
-  waitsForW,
+  usesReadQuorum,
+  usesWriteQuorum,
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
@@ -23,11 +23,11 @@ interface StepperProps {
   readonly name: string;
   readonly tip: string;
   /** The label after the number. */
-  readonly word: string;
+  readonly label: string;
   readonly value: number;
   readonly max: number;
   /** True when the mode or the read policy determines `value`, rather than this number's own setting. */
-  readonly isOff: boolean;
+  readonly isOverridden: boolean;
   /** True when the number cannot be changed at present. */
   readonly isFixed: boolean;
   /** Called with 1 or -1. If the setting is off, the first press only turns it on. */
@@ -35,9 +35,9 @@ interface StepperProps {
 }
 
 /** A number with buttons to change it. At a limit, the button keeps the focus, and is announced as disabled. */
-function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }: StepperProps) {
+function Stepper({ letter, name, tip, label, value, max, isOverridden, isFixed, onStep }: StepperProps) {
   const step = (delta: number) => {
-    const next = isOff && delta > 0 ? value : value + delta;
+    const next = isOverridden && delta > 0 ? value : value + delta;
     return ariaButtonProps(!isFixed && next >= 1 && next <= max, () => onStep(delta));
   };
   return (
@@ -52,14 +52,14 @@ function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }
         <button type="button" className="bar-step centre rows" aria-label={`Decrease ${letter}`} {...step(-1)}>
           <Minus size={14} aria-hidden="true" />
         </button>
-        <output className="strong at-middle pad-x-1" aria-label={`${name} of ${max}${isOff ? ", off" : ""}`}>
-          {isOff ? <span className="faint">{value}</span> : value}
+        <output className="strong at-middle pad-x-1" aria-label={`${name} of ${max}${isOverridden ? ", off" : ""}`}>
+          {isOverridden ? <span className="faint">{value}</span> : value}
         </output>
         <button type="button" className="bar-step centre rows" aria-label={`Increase ${letter}`} {...step(1)}>
           <Plus size={14} aria-hidden="true" />
         </button>
       </span>
-      {word}
+      {label}
     </fieldset>
   );
 }
@@ -85,7 +85,7 @@ function writeTip(cluster: ClusterConfig): string {
 function readTip(cluster: ClusterConfig): string {
   const description = "R: how many replicas must answer a read.";
   const { readPolicy } = cluster;
-  if (waitsForR(cluster)) return description;
+  if (usesReadQuorum(cluster)) return description;
   const policyText = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
   return `${description} It applies only to quorum reads. Press + to switch to them. ${policyText}`;
 }
@@ -108,10 +108,10 @@ function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
       letter="N"
       name="N, replicas"
       tip={`N: the number of replicas. ${isPuzzle ? "You cannot change it here in a puzzle." : "Changing it starts a new run, which you can undo."}`}
-      word={`${replicaCount === 1 ? "replica" : "replicas"}${isSharded ? " per shard" : ""}`}
+      label={`${replicaCount === 1 ? "replica" : "replicas"}${isSharded ? " per shard" : ""}`}
       value={replicaCount}
       max={Math.max(replicaCount, MAX_INTERFACE_REPLICAS)}
-      isOff={false}
+      isOverridden={false}
       isFixed={isPuzzle}
       onStep={step}
     />
@@ -122,12 +122,12 @@ function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
 export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
   const services = useServices();
   const { readQuorum, replicaCount } = cluster;
-  const isFixed = !waitsForW(cluster);
+  const isFixed = !usesWriteQuorum(cluster);
   // Steps start from the newest numbers, because the displayed ones may be outdated after two quick presses.
   const stepWrite = (delta: number) =>
     void changeConfig(services, ({ cluster: newest }) => {
       const next = newest.writeQuorum + delta;
-      if (!waitsForW(newest) || next < 1 || next > newest.replicaCount) return undefined;
+      if (!usesWriteQuorum(newest) || next < 1 || next > newest.replicaCount) return undefined;
       return { kind: "setQuorum", writeQuorum: next, readQuorum: newest.readQuorum };
     });
   const stepRead = (delta: number) =>
@@ -135,7 +135,7 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
       services,
       ({ cluster: newest }) => {
         const { stalenessBound } = newest;
-        if (!waitsForR(newest)) return { kind: "setPolicy", readPolicy: "quorum", stalenessBound };
+        if (!usesReadQuorum(newest)) return { kind: "setPolicy", readPolicy: "quorum", stalenessBound };
         const next = newest.readQuorum + delta;
         if (next < 1 || next > newest.replicaCount) return undefined;
         return { kind: "setQuorum", writeQuorum: newest.writeQuorum, readQuorum: next };
@@ -152,10 +152,10 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
         letter="W"
         name="W, write quorum"
         tip={writeTip(cluster)}
-        word="per write"
+        label="per write"
         value={replicasToAcknowledge(cluster)}
         max={replicaCount}
-        isOff={isFixed}
+        isOverridden={isFixed}
         isFixed={isFixed}
         onStep={stepWrite}
       />
@@ -163,10 +163,10 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
         letter="R"
         name="R, read quorum"
         tip={readTip(cluster)}
-        word="per read"
-        value={waitsForR(cluster) ? readQuorum : 1}
+        label="per read"
+        value={usesReadQuorum(cluster) ? readQuorum : 1}
         max={replicaCount}
-        isOff={!waitsForR(cluster)}
+        isOverridden={!usesReadQuorum(cluster)}
         isFixed={false}
         onStep={stepRead}
       />
@@ -176,10 +176,10 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
 
 /** Says whether the quorums overlap, and warns if W or R is unsafe. */
 export function QuorumNotes({ cluster }: { readonly cluster: ClusterConfig }) {
-  const shard = useView(({ sharded }) => sharded?.shown);
+  const shard = useView(({ sharded }) => sharded?.selectedShard);
   const { loss, overlap } = getQuorumWarnings(shard === undefined ? cluster : { ...cluster, shard });
   const warnings = [loss, overlap].filter((warning) => warning !== undefined);
-  const quorumsOverlap = overlap === undefined && waitsForR(cluster);
+  const quorumsOverlap = overlap === undefined && usesReadQuorum(cluster);
   if (warnings.length === 0 && !quorumsOverlap) return null;
   return (
     <div className="line small wrap" role="status">

@@ -25,7 +25,7 @@ function listChoices({ sharded, config, clients }: ViewState): readonly ShardCho
   if (sharded === undefined || config === undefined) return [];
   const problems = diagnoseShards(sharded, config.cluster, clients);
   const shards = sharded.shards.map((shardFrame, shard): ShardChoice => {
-    const problem = problems[shard]?.why;
+    const problem = problems[shard]?.blockedReason;
     const { lost, pending } = classifyLosses(shardFrame);
     const failed = countFailedWrites(shardFrame);
     const notes = [

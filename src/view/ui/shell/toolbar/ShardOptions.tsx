@@ -1,7 +1,7 @@
 /** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
 
 import { formatDuration } from "../../../../base/formatTime.ts";
-import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
+import { BROWSER_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shards/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
@@ -12,7 +12,7 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
   const services = useServices();
   const { healAfter } = shards;
-  const time = healAfter ?? PAGE_HEAL_DELAY;
+  const time = healAfter ?? BROWSER_HEAL_DELAY;
   const canHeal = useView((state) => selectSupports(state, "healing"));
   return (
     <div className="rows pad-y-2 pad-x-2">

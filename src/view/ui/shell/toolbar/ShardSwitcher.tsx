@@ -7,13 +7,13 @@ import { useView } from "../../shared/hooks/appContext.ts";
 const ShardMenu = lazyPopup("The list of shards", () => import("./ShardMenu.tsx"));
 
 /** The button that names the opened shard and opens the list of shards. A crowded toolbar shows only its letter. */
-export function ShardSwitcher({ isShort }: { readonly isShort: boolean }): ReactNode {
+export function ShardSwitcher({ isCompact }: { readonly isCompact: boolean }): ReactNode {
   const shard = useView((state) => state.shard);
   if (shard === undefined) return null;
   const name = `Shard ${shardName(shard)}`;
   return (
-    <PopupButton className="bar-view bar-shard" name={name} opens="menu" popup={ShardMenu}>
-      {isShort ? shardName(shard) : name}
+    <PopupButton className="bar-view bar-shard" name={name} popupKind="menu" popup={ShardMenu}>
+      {isCompact ? shardName(shard) : name}
       <ChevronDown size={16} aria-hidden="true" />
     </PopupButton>
   );

@@ -66,8 +66,8 @@ export function Toolbar(): ReactNode {
           <ClusterButton cluster={cluster} names={hasModes ? "size" : isMinimal ? "mode" : "modeAndSize"} />
         </div>
       )}
-      {hasView ? <ViewSwitcher isShort={view === "stage" || level > 0} /> : null}
-      {isFullPage ? null : <ShardSwitcher isShort={!hasView} />}
+      {hasView ? <ViewSwitcher isCompact={view === "stage" || level > 0} /> : null}
+      {isFullPage ? null : <ShardSwitcher isCompact={!hasView} />}
       {hasVerdict ? <Verdict /> : null}
       <div className="row gap-0 last">
         {hasLinks ? (
@@ -80,7 +80,7 @@ export function Toolbar(): ReactNode {
             </ActionButton>
           </>
         ) : null}
-        <PopupButton kind={hasView ? "quiet" : "icon"} name="Menu" opens="menu" popup={MenuPopup}>
+        <PopupButton kind={hasView ? "quiet" : "icon"} name="Menu" popupKind="menu" popup={MenuPopup}>
           <Menu size={18} aria-hidden="true" />
           {hasView ? "Menu" : null}
         </PopupButton>

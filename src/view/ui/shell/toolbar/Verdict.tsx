@@ -25,7 +25,7 @@ const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
 /** The verdict adapts to the space that the other controls leave, so that its changing text moves none of them. */
 const COLLAPSE_LEVEL = { twoLines: 1, smallText: 2, short: 3 };
 
-function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly isShort: boolean }): ReactNode {
+function ModeLine({ result, isCompact }: { readonly result: ModeResult; readonly isCompact: boolean }): ReactNode {
   // Until the mode meets a fault of its own, its zeros would suggest that the replayed faults cost nothing.
   const isUntested = result.replay === "excluded" && !hasHarmedWrites(result);
   const replayedResult = useView(({ currentBranch }) => (isUntested ? currentBranch.modeSwitch?.replayed : undefined));
@@ -33,14 +33,14 @@ function ModeLine({ result, isShort }: { readonly result: ModeResult; readonly i
   return (
     <span>
       {SHORT_MODE_TITLES[result.mode]}
-      {isShort ? "" : qualifier}: <ModeFigures result={replayedResult ?? result} isShort={isShort} />
+      {isCompact ? "" : qualifier}: <ModeFigures result={replayedResult ?? result} isCompact={isCompact} />
     </span>
   );
 }
 
 /** After a switch, shows two results: the other mode that lost the most writes, and then the current mode. */
 export function Verdict(): ReactNode {
-  const { state, label, short, description } = useEqualView(selectVerdict);
+  const { state, label, shortText, description } = useEqualView(selectVerdict);
   const modes = useComparedModes();
   const openDialog = useView((view) => view.openDialog);
   const [current, [otherMode]] = [modes.at(-1), rankOtherModes(modes)];
@@ -76,12 +76,12 @@ export function Verdict(): ReactNode {
       >
         {isSplit ? (
           <>
-            <ModeLine result={otherMode} isShort={isCompact} /> <ModeLine result={current} isShort={isCompact} />
+            <ModeLine result={otherMode} isCompact={isCompact} /> <ModeLine result={current} isCompact={isCompact} />
           </>
         ) : (
           <>
             <Icon size="1.1em" aria-hidden="true" />
-            {isCompact ? short : label}
+            {isCompact ? shortText : label}
           </>
         )}
       </button>

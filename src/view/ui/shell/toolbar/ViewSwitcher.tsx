@@ -6,12 +6,12 @@ import { useView } from "../../shared/hooks/appContext.ts";
 
 const ViewMenu = lazyPopup("The list of views", () => import("./ViewMenu.tsx"));
 
-/** Opens the list of views and panels. Unless `isShort` is set, its label names the current view. */
-export function ViewSwitcher({ isShort }: { readonly isShort: boolean }): ReactNode {
+/** Opens the list of views and panels. Unless `isCompact` is set, its label names the current view. */
+export function ViewSwitcher({ isCompact }: { readonly isCompact: boolean }): ReactNode {
   const name = useView(({ view }) => `View: ${VIEWS[getViewName(view)].label}`);
   return (
-    <PopupButton className="bar-view" name={name} opens="menu" popup={ViewMenu}>
-      {isShort ? "View" : name}
+    <PopupButton className="bar-view" name={name} popupKind="menu" popup={ViewMenu}>
+      {isCompact ? "View" : name}
       <ChevronDown size={16} aria-hidden="true" />
     </PopupButton>
   );

@@ -22,7 +22,7 @@ import { FailedWriteRow, LostWriteRow } from "./WriteRow.tsx";
 import { describeCommonestCause, describeLosses, describeUnlisted } from "./writeListText.ts";
 
 function selectOpenShard(state: ViewState): number | undefined {
-  return isShardOverview(state) ? undefined : state.sharded?.shown;
+  return isShardOverview(state) ? undefined : state.sharded?.selectedShard;
 }
 
 function summarizeList(state: ViewState, list: WriteListName): string {
@@ -37,7 +37,7 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
   const shard = useView(selectOpenShard);
   const omittedClients = useView((state) => selectDrillResult(state)?.isolatedClients);
   const total = useView((state) => countListedWrites(state)[list]);
-  const { answer, problem, reached } = useWriteList({ shard, omittedClients });
+  const { answer, problem, reachedAt } = useWriteList({ shard, omittedClients });
   const now = useView((state) => state.virtualNow);
   const isOutdated = useDiagramLag() !== "none";
   if (problem !== undefined) return <FieldError>{problem}</FieldError>;
@@ -45,7 +45,7 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
     return (
       <p>
         <span role="status">Replaying the run to find the writes…</span>{" "}
-        {reached === undefined ? null : `${Math.floor((100 * reached) / now)}%`}
+        {reachedAt === undefined ? null : `${Math.floor((100 * reachedAt) / now)}%`}
       </p>
     );
   const unlistedText = describeUnlisted(total, answer[list].length);

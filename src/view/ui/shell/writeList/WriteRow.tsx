@@ -88,11 +88,11 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
 }
 
 export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
-  const { ended, lost, isLate, fate } = write;
+  const { ended, lost, isLate, outcome } = write;
   const isAtRisk = useView((state) => {
     const losses = classifyLosses(state.sharded?.shards[write.shard] ?? state);
-    if (fate === "stranded" || losses.lost === 0) return true;
-    return fate === "doomed"
+    if (outcome === "stranded" || losses.lost === 0) return true;
+    return outcome === "doomed"
       ? losses.pending > 0
       : selectEventsAtRisk(state).some(({ sequence }) => sequence === lost?.sequence);
   });

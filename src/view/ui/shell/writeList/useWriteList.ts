@@ -11,7 +11,7 @@ const REPLAY_BUDGET_MS = 250;
 export function useWriteList({
   shard,
   omittedClients,
-}: WriteListQuestion): RunQueryResult<WriteList> & { readonly reached: Micros | undefined } {
+}: WriteListQuestion): RunQueryResult<WriteList> & { readonly reachedAt: Micros | undefined } {
   const [reachedAt, setReachedAt] = useState<Micros>();
   const isOpen = useRef(true);
   useEffect(() => {
@@ -23,12 +23,12 @@ export function useWriteList({
   const fetchList = useCallback(
     async (session: ClusterSession): Promise<WriteList> => {
       for (;;) {
-        const list = await session.ask("writeList", { shard, omittedClients, budgetMs: REPLAY_BUDGET_MS });
-        setReachedAt(list.reached);
-        if (list.reached === undefined || !isOpen.current) return list;
+        const list = await session.query("writeList", { shard, omittedClients, budgetMs: REPLAY_BUDGET_MS });
+        setReachedAt(list.reachedAt);
+        if (list.reachedAt === undefined || !isOpen.current) return list;
       }
     },
     [shard, omittedClients],
   );
-  return { ...useRunQuery(fetchList), reached: reachedAt };
+  return { ...useRunQuery(fetchList), reachedAt };
 }

@@ -70,11 +70,11 @@ export function describeCommonestCause(writes: readonly FailedWrite[]): string |
   return `The most common cause (${largestGroup.length} of the ${writes.length} below): ${findFailureClause(largestGroup[0])}.`;
 }
 
-export function explainLoss({ fate, cause }: LostWrite): string {
-  if (fate === "stranded")
+export function explainLoss({ outcome, cause }: LostWrite): string {
+  if (outcome === "stranded")
     return "Only replicas that are down, paused or cut off have it, so a failover would lose it.";
   const reason = cause === "unknown" ? [] : `${capitalize(LOSS_WORDING[cause].clause("a write"))}.`;
-  const state = fate === "doomed" ? "It is still on a disk, but will be rolled back." : [];
+  const state = outcome === "doomed" ? "It is still on a disk, but will be rolled back." : [];
   return [reason, state].flat().join(" ") || "No replica will keep it.";
 }
 

@@ -100,17 +100,17 @@ function groupRows(rows: readonly CatalogRow[]) {
 interface CatalogListProps {
   readonly rows: readonly CatalogRow[];
   /** The name of the entry to do next, and a ref for its Start button. */
-  readonly suggested: string | undefined;
+  readonly suggestedName: string | undefined;
   readonly suggestedRef: Ref<HTMLButtonElement>;
 }
 
-export function CatalogList({ rows, suggested, suggestedRef }: CatalogListProps) {
+export function CatalogList({ rows, suggestedName, suggestedRef }: CatalogListProps) {
   return groupRows(rows).map(({ title, members }) => (
     <div key={title}>
       <h3 className="catalog-heading bold">{title}</h3>
       <ul aria-label={title}>
         {members.map((row) => (
-          <CatalogItem key={row.name} row={row} startRef={row.name === suggested ? suggestedRef : undefined} />
+          <CatalogItem key={row.name} row={row} startRef={row.name === suggestedName ? suggestedRef : undefined} />
         ))}
       </ul>
     </div>

@@ -49,7 +49,7 @@ function LectureItem({ lecture }: { readonly lecture: SuggestedLecture }): React
       <ol className="row wrap small" aria-label={`Lessons of ${title}`}>
         {schedule.map((lesson) => (
           <li key={lesson.name}>
-            <LinkButton isTarget onPress={() => startAt(lesson.name)}>
+            <LinkButton isStandalone onPress={() => startAt(lesson.name)}>
               {lesson.number}. {lesson.title}
             </LinkButton>
           </li>

@@ -120,7 +120,7 @@ export function LessonsDialog() {
           >
             {describeResults(tabRows.length, filter)}
           </p>
-          <CatalogList rows={tabRows} suggested={suggestedName} suggestedRef={suggestedButton} />
+          <CatalogList rows={tabRows} suggestedName={suggestedName} suggestedRef={suggestedButton} />
           {scope === "lectures" ? <LectureList /> : null}
           {showsUserLessons ? <UserLessonList query={query} /> : null}
           <GlossaryMatches query={query} />

@@ -28,7 +28,7 @@ function PartSummary({ part, lessons }: { readonly part: CatalogPart; readonly l
         .map(({ name, number, title }) => (
           <p key={name}>
             {number} <b className="study-title">{title}.</b>{" "}
-            {lessons.find((scenario) => scenario.name === name)?.lesson.facts.takeHome}{" "}
+            {lessons.find((scenario) => scenario.name === name)?.lesson.metadata.takeHome}{" "}
             <b className="unbroken">{FORMULAS[name]}</b>
           </p>
         ))}

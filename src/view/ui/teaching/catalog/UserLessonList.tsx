@@ -13,13 +13,13 @@ import { editSavedLesson } from "../lessonEditor/lessonDraft.ts";
 import { openScenario } from "../lessons/openScenario.ts";
 
 /** Title and description of a saved lesson, or the reason why it cannot be read. */
-function describeSavedLesson({ text }: StoredLesson): { readonly title: string; readonly about: string } {
+function describeSavedLesson({ text }: StoredLesson): { readonly title: string; readonly description: string } {
   const parsed = parseScenarioText(text);
   const part = parsed.ok ? decodeLesson(parsed.value) : undefined;
-  if (part === undefined) return { title: "Unreadable lesson", about: parsed.ok ? "" : parsed.problem };
-  const { title, facts, scenes } = part;
-  const length = `${plural(facts.minutes, "minute")}, ${plural(scenes.length, "scene")}`;
-  return { title: title === "" ? "Untitled" : title, about: `${facts.question} ${length}`.trim() };
+  if (part === undefined) return { title: "Unreadable lesson", description: parsed.ok ? "" : parsed.problem };
+  const { title, metadata, scenes } = part;
+  const length = `${plural(metadata.minutes, "minute")}, ${plural(scenes.length, "scene")}`;
+  return { title: title === "" ? "Untitled" : title, description: `${metadata.question} ${length}`.trim() };
 }
 
 /** Lists the user's lessons saved in this browser, with buttons to start, edit or delete them. */
@@ -38,7 +38,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
   };
   const matches = lessons
     .map((lesson) => ({ lesson, ...describeSavedLesson(lesson) }))
-    .filter(({ title, about }) => matchesQuery({ title, description: about, synonyms: [] }, query));
+    .filter(({ title, description }) => matchesQuery({ title, description, synonyms: [] }, query));
   if (query !== "" && matches.length === 0) return null;
   return (
     <section className="rows" aria-labelledby="own-lessons">
@@ -51,11 +51,11 @@ export function UserLessonList({ query }: { readonly query: string }) {
         </p>
       ) : null}
       <ul className="rows">
-        {matches.map(({ lesson, title, about }) => (
+        {matches.map(({ lesson, title, description }) => (
           <li key={lesson.id} className="row frame wrap pad-y-2 pad-x-3">
             <div className="spreads narrow">
               <h4 className="bold balanced">{title}</h4>
-              <p className="note">{about}</p>
+              <p className="note">{description}</p>
             </div>
             <Button
               aria-label={`Start: ${title}`}
@@ -68,7 +68,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
               <Pencil size={16} aria-hidden="true" />
               Edit
             </Button>
-            <DeleteButton what={title} onDelete={() => remove(lesson.id)} />
+            <DeleteButton itemName={title} onDelete={() => remove(lesson.id)} />
           </li>
         ))}
       </ul>

@@ -32,7 +32,7 @@ export interface CatalogRow extends CatalogEntry, EntryDescription {
 function describeLesson(name: string): EntryDescription {
   const scenario = loadBuiltInLesson(name);
   if ("problem" in scenario) return { summary: scenario.problem };
-  const { question, minutes } = scenario.lesson.facts;
+  const { question, minutes } = scenario.lesson.metadata;
   const guesses = loadCompletedLessons()[name];
   const prefix = hasRetiredGuess(name, guesses ?? []) ? "In an earlier version, you answered" : "You answered";
   return {

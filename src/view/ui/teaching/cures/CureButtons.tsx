@@ -5,15 +5,15 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { CURES } from "./cures.ts";
+import { OVERLOAD_REMEDIES } from "./cures.ts";
 
-export function CureButtons({ isCompact = false }: { readonly isCompact?: boolean }) {
+export function RemedyButtons({ isCompact = false }: { readonly isCompact?: boolean }) {
   const services = useServices();
   const config = useView((state) => state.config);
   if (config === undefined) return null;
   return (
     <div className={isCompact ? "row wrap" : "rows"}>
-      {CURES.map(({ label, term, isOn, createCommand }) => {
+      {OVERLOAD_REMEDIES.map(({ label, term, isOn, createCommand }) => {
         const Icon = isOn(config) ? SquareCheck : Square;
         const toggle = async () => {
           await changeConfig(services, (latest) => createCommand(latest, !isOn(latest)));

@@ -1,5 +1,5 @@
 /** Ends an outage or applies a cure in a lesson's sandbox, where the load diagram hides the replicas' menus. */
-import { CureButtons } from "./CureButtons.tsx";
+import { RemedyButtons } from "./CureButtons.tsx";
 import { FaultButton, isStopped, useVoters } from "./FaultButton.tsx";
 
 export function RecoveryButtons() {
@@ -8,7 +8,7 @@ export function RecoveryButtons() {
     <>
       {stoppedVoter === undefined ? null : <FaultButton replica={stoppedVoter} />}
       <div className="wide">
-        <CureButtons isCompact />
+        <RemedyButtons isCompact />
       </div>
     </>
   );

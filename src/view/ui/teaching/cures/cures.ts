@@ -15,7 +15,7 @@ interface OverloadRemedy {
   readonly createCommand: (config: RunConfig, on: boolean) => OverloadCommand;
 }
 
-export const CURES: readonly OverloadRemedy[] = [
+export const OVERLOAD_REMEDIES: readonly OverloadRemedy[] = [
   {
     label: "Wait longer before a retry",
     term: "Backoff",

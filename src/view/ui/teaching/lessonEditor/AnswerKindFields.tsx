@@ -11,7 +11,7 @@ import { RangeBoundField, TextField } from "./fields.tsx";
 import { listGuessOptions, removeReasonsForChoice, UNBOUNDED_RANGE } from "./WrongAnswerFields.tsx";
 
 interface KindProps<Kind extends SceneQuestion["kind"]> {
-  readonly ask: Extract<SceneQuestion, { kind: Kind }>;
+  readonly question: Extract<SceneQuestion, { kind: Kind }>;
   readonly onAsk: (question: SceneQuestion) => void;
 }
 
@@ -19,16 +19,16 @@ const MIN_CHOICES = 2;
 const MAX_CHOICES = 4;
 
 /** Fields for a question with choices. Each choice has the range of numbers for which it is the right answer. */
-export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
+export function MultipleChoiceFields({ question, onAsk }: KindProps<"choose">) {
   const group = useId();
-  const { choices, tempting } = ask;
-  const change = (index: number, choice: Choice) => onAsk({ ...ask, choices: choices.with(index, choice) });
+  const { choices, tempting } = question;
+  const change = (index: number, choice: Choice) => onAsk({ ...question, choices: choices.with(index, choice) });
   const remove = (index: number) => {
     const remaining = choices.toSpliced(index, 1);
     const nextTempting = Math.min(tempting > index ? tempting - 1 : tempting, remaining.length - 1);
-    onAsk({ ...ask, choices: remaining, tempting: nextTempting, wrong: removeReasonsForChoice(ask, index) });
+    onAsk({ ...question, choices: remaining, tempting: nextTempting, wrong: removeReasonsForChoice(question, index) });
   };
-  const add = () => onAsk({ ...ask, choices: [...choices, { say: "", is: UNBOUNDED_RANGE }] });
+  const add = () => onAsk({ ...question, choices: [...choices, { say: "", is: UNBOUNDED_RANGE }] });
   return (
     <fieldset className="rows gap-3">
       <legend className="small quiet">Choices (each is correct between its minimum and maximum)</legend>
@@ -42,13 +42,13 @@ export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
               <RangeBoundField
                 label={`Minimum ${number}`}
                 value={is.low}
-                open={UNBOUNDED_RANGE.low}
+                emptyValue={UNBOUNDED_RANGE.low}
                 onValue={(low) => change(index, { say, is: { ...is, low } })}
               />
               <RangeBoundField
                 label={`Maximum ${number}`}
                 value={is.high}
-                open={UNBOUNDED_RANGE.high}
+                emptyValue={UNBOUNDED_RANGE.high}
                 onValue={(high) => change(index, { say, is: { ...is, high } })}
               />
               <label className="row gap-1 target">
@@ -56,14 +56,14 @@ export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
                   type="radio"
                   name={group}
                   checked={index === tempting}
-                  onChange={() => onAsk({ ...ask, tempting: index })}
+                  onChange={() => onAsk({ ...question, tempting: index })}
                 />
                 <span>
                   tempting<span className="only-read">: choice {number}</span>
                 </span>
               </label>
               {choices.length > MIN_CHOICES ? (
-                <DeleteButton what={`choice ${number}`} onDelete={() => remove(index)} />
+                <DeleteButton itemName={`choice ${number}`} onDelete={() => remove(index)} />
               ) : null}
             </div>
           </div>
@@ -80,13 +80,17 @@ export function MultipleChoiceFields({ ask, onAsk }: KindProps<"choose">) {
 }
 
 /** The field for a question whose answer is a replica. */
-export function ReplicaAnswerFields({ ask, onAsk, cluster }: KindProps<"pick"> & { readonly cluster: ClusterConfig }) {
+export function ReplicaAnswerFields({
+  question,
+  onAsk,
+  cluster,
+}: KindProps<"pick"> & { readonly cluster: ClusterConfig }) {
   return (
     <SelectField
       label="Common wrong answer"
-      value={String(ask.tempting)}
-      choices={listGuessOptions(ask, cluster)}
-      onChoose={(choice) => onAsk({ ...ask, tempting: Number(choice) })}
+      value={String(question.tempting)}
+      choices={listGuessOptions(question, cluster)}
+      onChoose={(choice) => onAsk({ ...question, tempting: Number(choice) })}
     />
   );
 }
@@ -94,22 +98,26 @@ export function ReplicaAnswerFields({ ask, onAsk, cluster }: KindProps<"pick"> &
 const MAX_MAGNITUDE = 1_000_000_000;
 
 /** Fields for a question whose answer is a number on a scale. */
-export function NumericAnswerFields({ ask, onAsk }: KindProps<"number">) {
-  const { scale, unit, near, tempting } = ask;
+export function NumericAnswerFields({ question, onAsk }: KindProps<"number">) {
+  const { scale, unit, near, tempting } = question;
   const range = (label: string, min = -MAX_MAGNITUDE) => ({ label, unit, min, max: MAX_MAGNITUDE });
   const changeScale = (next: typeof scale) => {
     if (next.low >= next.high) return "The scale’s start must be less than its end.";
-    return onAsk({ ...ask, scale: next });
+    return onAsk({ ...question, scale: next });
   };
   return (
     <div className="columns rows gap-3 ends">
       <NumberField range={range("Scale from")} value={scale.low} onValue={(low) => changeScale({ ...scale, low })} />
       <NumberField range={range("Scale to")} value={scale.high} onValue={(high) => changeScale({ ...scale, high })} />
-      <NumberField range={range("Tolerance", 0)} value={near} onValue={(value) => onAsk({ ...ask, near: value })} />
+      <NumberField
+        range={range("Tolerance", 0)}
+        value={near}
+        onValue={(value) => onAsk({ ...question, near: value })}
+      />
       <NumberField
         range={range("Common wrong answer")}
         value={tempting}
-        onValue={(value) => onAsk({ ...ask, tempting: value })}
+        onValue={(value) => onAsk({ ...question, tempting: value })}
       />
     </div>
   );

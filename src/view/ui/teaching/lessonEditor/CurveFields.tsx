@@ -5,19 +5,19 @@ import { curveUnit, resampleCurve } from "../lessons/drawnCurve.ts";
 import "../lessons/lesson.css";
 
 interface CurveFieldsProps {
-  readonly ask: DrawQuestion;
-  readonly planned: PlannedScene | undefined;
+  readonly question: DrawQuestion;
+  readonly plannedScene: PlannedScene | undefined;
   readonly onAsk: (question: SceneQuestion) => void;
 }
 
 const MAX_VALUE = 1_000_000_000;
 
 /** Edits a curve question. The author draws the wrong curve that most students would draw. */
-export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
-  const { highest, near, tempting } = ask;
-  const unit = curveUnit(ask);
-  const update = (parts: Partial<DrawQuestion>) => onAsk({ ...ask, ...parts });
-  const { at, answer } = planned ?? {};
+export function CurveFields({ question, plannedScene, onAsk }: CurveFieldsProps) {
+  const { highest, near, tempting } = question;
+  const unit = curveUnit(question);
+  const update = (parts: Partial<DrawQuestion>) => onAsk({ ...question, ...parts });
+  const { at, answer } = plannedScene ?? {};
   return (
     <>
       <div className="columns rows gap-3 ends">
@@ -37,10 +37,10 @@ export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
           <p className="small quiet">Common wrong curve</p>
           <div className="lesson-field relative">
             <CurveField
-              question={{ ...ask, words: "Common wrong curve." }}
+              question={{ ...question, words: "Common wrong curve." }}
               from={at}
               to={answer.reveal}
-              drawn={tempting}
+              points={tempting}
               onDraw={(change) => update({ tempting: change(resampleCurve(tempting)) })}
             />
           </div>

@@ -36,26 +36,35 @@ interface LessonProps {
 }
 
 function MetadataForm({ lesson, onChange }: LessonProps) {
-  const { title, facts } = lesson;
-  const setFacts = (parts: Partial<LessonMetadata>) => onChange({ ...lesson, facts: { ...facts, ...parts } });
+  const { title, metadata } = lesson;
+  const setFacts = (parts: Partial<LessonMetadata>) => onChange({ ...lesson, metadata: { ...metadata, ...parts } });
   const minutes = (value: number) =>
     Number.isInteger(value) ? setFacts({ minutes: value }) : "Enter a whole number of minutes.";
   return (
     <section className="rows gap-3" aria-label="Lesson details">
       <h3 className="bold">Lesson details</h3>
       <TextField label="Title" value={title} onText={(text) => onChange({ ...lesson, title: text })} />
-      <TextField label="Main question" lines={2} value={facts.question} onText={(question) => setFacts({ question })} />
-      <NumberField range={{ label: "Minutes", unit: "", min: 1, max: 600 }} value={facts.minutes} onValue={minutes} />
-      <TextField label="Takeaway" lines={2} value={facts.takeHome} onText={(takeHome) => setFacts({ takeHome })} />
+      <TextField
+        label="Main question"
+        lines={2}
+        value={metadata.question}
+        onText={(question) => setFacts({ question })}
+      />
+      <NumberField
+        range={{ label: "Minutes", unit: "", min: 1, max: 600 }}
+        value={metadata.minutes}
+        onValue={minutes}
+      />
+      <TextField label="Takeaway" lines={2} value={metadata.takeHome} onText={(takeHome) => setFacts({ takeHome })} />
       <TextField
         label="Suggested experiment"
         lines={2}
-        value={facts.tryThis}
+        value={metadata.tryThis}
         onText={(tryThis) => setFacts({ tryThis })}
       />
       <ActionSelectors
         label="The experiment’s first step"
-        actions={facts.firstStep ?? []}
+        actions={metadata.firstStep ?? []}
         cluster={lesson.inputs.config.cluster}
         onActions={(actions) => setFacts({ firstStep: actions.length === 0 ? undefined : actions })}
       />
@@ -185,7 +194,7 @@ function Editor({ lesson, onChange }: LessonProps) {
             key={place}
             lesson={lesson}
             scene={scene}
-            planned={plan?.[place]}
+            plannedScene={plan?.[place]}
             focus={sentence}
             onScene={(next) => onChange(withScene(lesson, place, next))}
           />
@@ -209,23 +218,23 @@ function Editor({ lesson, onChange }: LessonProps) {
 
 interface LessonEditorDialogProps {
   /** An operation to run first. It then reopens the dialog without this prop. */
-  readonly first?: "addScene" | "takeRun" | undefined;
+  readonly initialAction?: "addScene" | "takeRun" | undefined;
 }
 
 /** The editor for user-written lessons. */
-export default function LessonEditorDialog({ first }: LessonEditorDialogProps) {
+export default function LessonEditorDialog({ initialAction }: LessonEditorDialogProps) {
   const services = useServices();
   const { store } = services;
   const lesson = useView((state) => state.lessonDraft);
   useEffect(() => {
-    if (first === undefined) return;
-    const prepare = first === "addScene" ? addScene : reopenLessonEditor;
+    if (initialAction === undefined) return;
+    const prepare = initialAction === "addScene" ? addScene : reopenLessonEditor;
     void notifyOnError(services, () => prepare(services)).then(() => {
       const { dialog, closeDialog } = store.getState();
       // If the dialog was not reopened, the operation failed and a notice already says why.
       if (dialog?.kind === "ownLesson" && dialog.first !== undefined) closeDialog();
     });
-  }, [services, store, first]);
-  if (lesson === undefined || first !== undefined) return null;
+  }, [services, store, initialAction]);
+  if (lesson === undefined || initialAction !== undefined) return null;
   return <Editor lesson={lesson} onChange={store.getState().editDraft} />;
 }

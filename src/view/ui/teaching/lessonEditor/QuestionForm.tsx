@@ -1,7 +1,7 @@
 import { TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { after, between, type Micros, micros, seconds, toSeconds } from "../../../../base/units.ts";
+import { addTime, type Micros, micros, seconds, timeBetween, toSeconds } from "../../../../base/units.ts";
 import {
   findQuestionProblems,
   formatMeasureValue,
@@ -72,13 +72,13 @@ function OutcomeFields({ at, until, awaited, onUntil }: OutcomeProps) {
         label="Reveal the answer"
         value={awaitedEvent ?? "later"}
         choices={[{ value: "later", label: "some time after the scene" }, ...eventChoices, ...missing]}
-        onChoose={(value) => onUntil(value === "later" ? after(at, DEFAULT_ANSWER_DELAY) : { next: value })}
+        onChoose={(value) => onUntil(value === "later" ? addTime(at, DEFAULT_ANSWER_DELAY) : { next: value })}
       />
       {typeof until === "number" ? (
         <NumberField
           range={{ label: "Time after the scene", unit: "s", min: 0.001, max: MAX_ANSWER_DELAY_SECONDS }}
-          value={toSeconds(between(at, until))}
-          onValue={(span) => onUntil(after(at, seconds(span)))}
+          value={toSeconds(timeBetween(at, until))}
+          onValue={(span) => onUntil(addTime(at, seconds(span)))}
         />
       ) : null}
     </div>
@@ -98,23 +98,23 @@ function createPlaceholderValidator({ provided }: SceneQuestion) {
 }
 
 interface QuestionFieldsProps {
-  readonly ask: SceneQuestion;
-  readonly planned: PlannedScene | undefined;
+  readonly question: SceneQuestion;
+  readonly plannedScene: PlannedScene | undefined;
   readonly cluster: ClusterConfig;
   readonly unit: string;
   readonly onAsk: (question: SceneQuestion) => void;
 }
 
-function RunAnswer({ ask, planned }: Pick<QuestionFieldsProps, "ask" | "planned">) {
-  if (planned === undefined) return <p className="note">Computing the answer…</p>;
-  const { answer } = planned;
-  const faults = findQuestionProblems(ask, answer);
+function RunAnswer({ question, plannedScene }: Pick<QuestionFieldsProps, "question" | "plannedScene">) {
+  if (plannedScene === undefined) return <p className="note">Computing the answer…</p>;
+  const { answer } = plannedScene;
+  const faults = findQuestionProblems(question, answer);
   return (
     <>
       {answer === undefined ? null : (
         <p>
-          Answer in this run: <strong>{formatSceneAnswer(ask, answer)}</strong>
-          {ask.kind === "choose" ? ` (${formatMeasureValue(ask.measure, answer.value)})` : ""}, at{" "}
+          Answer in this run: <strong>{formatSceneAnswer(question, answer)}</strong>
+          {question.kind === "choose" ? ` (${formatMeasureValue(question.measure, answer.value)})` : ""}, at{" "}
           {formatClock(answer.reveal)}.
         </p>
       )}
@@ -128,57 +128,62 @@ function RunAnswer({ ask, planned }: Pick<QuestionFieldsProps, "ask" | "planned"
   );
 }
 
-function KindFields({ ask, planned, cluster, onAsk }: Omit<QuestionFieldsProps, "unit">) {
-  switch (ask.kind) {
+function KindFields({ question, plannedScene, cluster, onAsk }: Omit<QuestionFieldsProps, "unit">) {
+  switch (question.kind) {
     case "choose":
-      return <MultipleChoiceFields ask={ask} onAsk={onAsk} />;
+      return <MultipleChoiceFields question={question} onAsk={onAsk} />;
     case "pick":
-      return <ReplicaAnswerFields ask={ask} cluster={cluster} onAsk={onAsk} />;
+      return <ReplicaAnswerFields question={question} cluster={cluster} onAsk={onAsk} />;
     case "number":
-      return <NumericAnswerFields ask={ask} onAsk={onAsk} />;
+      return <NumericAnswerFields question={question} onAsk={onAsk} />;
     case "draw":
-      return <CurveFields ask={ask} planned={planned} onAsk={onAsk} />;
+      return <CurveFields question={question} plannedScene={plannedScene} onAsk={onAsk} />;
   }
 }
 
-function QuestionFields({ ask, planned, cluster, unit, onAsk }: QuestionFieldsProps) {
-  const kinds = answerKindsOf(ask.measure);
+function QuestionFields({ question, plannedScene, cluster, unit, onAsk }: QuestionFieldsProps) {
+  const kinds = answerKindsOf(question.measure);
   const changeKind = (kind: SceneQuestion["kind"]) =>
     onAsk({
-      ...ask,
-      ...suggestedAnswerKind(kind, unit, planned?.answer?.value ?? Number.NaN),
-      wrong: keepGeneralReasons(ask),
+      ...question,
+      ...suggestedAnswerKind(kind, unit, plannedScene?.answer?.value ?? Number.NaN),
+      wrong: keepGeneralReasons(question),
     });
   return (
     <>
       <div role="status">
-        <RunAnswer ask={ask} planned={planned} />
+        <RunAnswer question={question} plannedScene={plannedScene} />
       </div>
-      <TextField label="Question" lines={2} value={ask.words} onText={(words) => onAsk({ ...ask, words })} />
+      <TextField label="Question" lines={2} value={question.words} onText={(words) => onAsk({ ...question, words })} />
       {kinds.length > 1 ? (
         <SegmentedControl
           label="Answer type"
-          value={ask.kind}
+          value={question.kind}
           choices={kinds.map((kind) => ({ value: kind, label: kindLabels[kind] }))}
           onChoose={changeKind}
         />
       ) : null}
-      <KindFields ask={ask} planned={planned} cluster={cluster} onAsk={onAsk} />
+      <KindFields question={question} plannedScene={plannedScene} cluster={cluster} onAsk={onAsk} />
       <TextField
         label="Why students give that answer"
         lines={2}
-        value={ask.because}
-        onText={(because) => onAsk({ ...ask, because })}
+        value={question.because}
+        onText={(because) => onAsk({ ...question, because })}
       />
-      <WrongAnswerFields ask={ask} cluster={cluster} check={createPlaceholderValidator(ask)} onAsk={onAsk} />
+      <WrongAnswerFields
+        question={question}
+        cluster={cluster}
+        check={createPlaceholderValidator(question)}
+        onAsk={onAsk}
+      />
       <TextField
         label="Explanation ({answer} inserts the answer)"
         lines={2}
-        value={ask.after}
-        check={createPlaceholderValidator(ask)}
-        onText={(text) => onAsk({ ...ask, after: text })}
+        value={question.after}
+        check={createPlaceholderValidator(question)}
+        onText={(text) => onAsk({ ...question, after: text })}
       />
-      <TextField label="Hint (optional)" value={ask.hint} onText={(hint) => onAsk({ ...ask, hint })} />
+      <TextField label="Hint (optional)" value={question.hint} onText={(hint) => onAsk({ ...question, hint })} />
     </>
   );
 }
@@ -186,16 +191,16 @@ function QuestionFields({ ask, planned, cluster, unit, onAsk }: QuestionFieldsPr
 interface QuestionFormProps {
   readonly lesson: LessonDraft;
   readonly scene: Scene;
-  readonly planned: PlannedScene | undefined;
+  readonly plannedScene: PlannedScene | undefined;
   readonly onAsk: (question: SceneQuestion | undefined) => void;
 }
 
 /** Edits a scene's question. Until the scene has one, it only lists the questions that can be asked. */
-export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProps) {
+export function QuestionForm({ lesson, scene, plannedScene, onAsk }: QuestionFormProps) {
   const { ask } = scene;
-  const at = typeof scene.at === "number" ? scene.at : planned?.at;
+  const at = typeof scene.at === "number" ? scene.at : plannedScene?.at;
   const [draft, setDraft] = useState<SceneTime>();
-  const until = ask?.until ?? draft ?? after(at ?? micros(0), DEFAULT_ANSWER_DELAY);
+  const until = ask?.until ?? draft ?? addTime(at ?? micros(0), DEFAULT_ANSWER_DELAY);
   const { questions, awaited } = useQuestionOptions(lesson, at, until);
   if (at === undefined) return <p className="note">Finding this scene in the run…</p>;
   const { config } = lesson.inputs;
@@ -217,7 +222,7 @@ export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProp
     const suggestion = suggestedQuestion(question, until);
     if (ask === undefined) return onAsk(suggestion);
     // Keep any text that the author wrote for the previous question.
-    const hasDefaultText = ask.words === "" || templates.some(({ words }) => words === ask.words);
+    const hasDefaultText = ask.words === "" || templates.some(({ text }) => text === ask.words);
     onAsk({
       ...suggestion,
       words: hasDefaultText ? suggestion.words : ask.words,
@@ -242,8 +247,8 @@ export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProp
       />
       {ask === undefined ? null : (
         <QuestionFields
-          ask={ask}
-          planned={planned}
+          question={ask}
+          plannedScene={plannedScene}
           cluster={config.cluster}
           unit={templates[templateIndex ?? -1]?.unit ?? ""}
           onAsk={onAsk}

@@ -11,7 +11,7 @@ import { QuestionForm } from "./QuestionForm.tsx";
 interface SceneFormProps {
   readonly lesson: LessonDraft;
   readonly scene: Scene;
-  readonly planned: PlannedScene | undefined;
+  readonly plannedScene: PlannedScene | undefined;
   readonly focus: RefObject<HTMLTextAreaElement | null>;
   readonly onScene: (scene: Scene) => void;
 }
@@ -27,8 +27,8 @@ const SPEEDS = [
 ];
 
 /** Edits one scene: its sentence, time, speed, question and notes. */
-export function SceneForm({ lesson, scene, planned, focus, onScene }: SceneFormProps) {
-  const at = typeof scene.at === "number" ? scene.at : planned?.at;
+export function SceneForm({ lesson, scene, plannedScene, focus, onScene }: SceneFormProps) {
+  const at = typeof scene.at === "number" ? scene.at : plannedScene?.at;
   const number = lesson.place + 1;
   const replicas = replicaIds(lesson.inputs.config.cluster.replicaCount);
   const speed = String(scene.speed);
@@ -65,7 +65,12 @@ export function SceneForm({ lesson, scene, planned, focus, onScene }: SceneFormP
           onChoose={(choice) => onScene({ ...scene, speed: Number(choice) })}
         />
       </div>
-      <QuestionForm lesson={lesson} scene={scene} planned={planned} onAsk={(ask) => onScene({ ...scene, ask })} />
+      <QuestionForm
+        lesson={lesson}
+        scene={scene}
+        plannedScene={plannedScene}
+        onAsk={(ask) => onScene({ ...scene, ask })}
+      />
       <TextField
         label="Lecturer’s notes"
         lines={2}

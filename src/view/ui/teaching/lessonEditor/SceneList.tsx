@@ -58,7 +58,7 @@ export function SceneList({ lesson, plan, onChange }: SceneListProps) {
               size={16}
               {...ariaButtonProps(number < lesson.scenes.length, () => onChange(withSceneMoved(lesson, index, 1)))}
             />
-            <DeleteButton what={`scene ${number}`} onDelete={() => remove(index)} />
+            <DeleteButton itemName={`scene ${number}`} onDelete={() => remove(index)} />
           </li>
         );
       })}

@@ -50,22 +50,22 @@ interface OneProps extends Omit<WrongAnswerFieldsProps, "onAsk"> {
   readonly onReason: (reason: GuessReason) => void;
 }
 
-function GuessField({ ask, reason, cluster, onReason }: OneProps) {
+function GuessField({ question, reason, cluster, onReason }: OneProps) {
   const { guesses } = reason;
   const setRange = (range: NumberRange) => onReason({ ...reason, guesses: range });
-  if (ask.kind === "number") {
+  if (question.kind === "number") {
     return (
       <div className="columns rows gap-3 ends">
         <RangeBoundField
           label="Guesses from"
           value={guesses.low}
-          open={UNBOUNDED_RANGE.low}
+          emptyValue={UNBOUNDED_RANGE.low}
           onValue={(low) => setRange({ ...guesses, low })}
         />
         <RangeBoundField
           label="Guesses to"
           value={guesses.high}
-          open={UNBOUNDED_RANGE.high}
+          emptyValue={UNBOUNDED_RANGE.high}
           onValue={(high) => setRange({ ...guesses, high })}
         />
       </div>
@@ -75,7 +75,7 @@ function GuessField({ ask, reason, cluster, onReason }: OneProps) {
     <SelectField
       label="Show to students who guessed"
       value={isUnbounded(guesses) ? "every" : String(guesses.low)}
-      choices={[{ value: "every", label: "any wrong answer" }, ...listGuessOptions(ask, cluster)]}
+      choices={[{ value: "every", label: "any wrong answer" }, ...listGuessOptions(question, cluster)]}
       onChoose={(value) => setRange(value === "every" ? UNBOUNDED_RANGE : { low: Number(value), high: Number(value) })}
     />
   );
@@ -140,7 +140,7 @@ function ReasonFields(props: OneProps) {
 }
 
 interface WrongAnswerFieldsProps {
-  readonly ask: SceneQuestion;
+  readonly question: SceneQuestion;
   readonly cluster: ClusterConfig;
   /** Returns an error message if the text has an unknown placeholder. */
   readonly check: (text: string) => string | undefined;
@@ -148,10 +148,10 @@ interface WrongAnswerFieldsProps {
 }
 
 /** The lesson shows the first explanation that matches the student's guess. */
-export function WrongAnswerFields({ ask, cluster, check, onAsk }: WrongAnswerFieldsProps) {
-  const { wrong = [] } = ask;
+export function WrongAnswerFields({ question, cluster, check, onAsk }: WrongAnswerFieldsProps) {
+  const { wrong = [] } = question;
   const setReasons = (reasons: readonly GuessReason[]) =>
-    onAsk({ ...ask, wrong: reasons.length === 0 ? undefined : reasons });
+    onAsk({ ...question, wrong: reasons.length === 0 ? undefined : reasons });
   const add = () =>
     setReasons([...wrong, { guesses: UNBOUNDED_RANGE, fact: "", cost: "", look: undefined, trial: undefined }]);
   return (
@@ -164,10 +164,13 @@ export function WrongAnswerFields({ ask, cluster, check, onAsk }: WrongAnswerFie
         >
           <legend className="small quiet">
             Wrong answer {index + 1}
-            <DeleteButton what={`wrong answer ${index + 1}`} onDelete={() => setReasons(wrong.toSpliced(index, 1))} />
+            <DeleteButton
+              itemName={`wrong answer ${index + 1}`}
+              onDelete={() => setReasons(wrong.toSpliced(index, 1))}
+            />
           </legend>
           <ReasonFields
-            ask={ask}
+            question={question}
             reason={reason}
             cluster={cluster}
             check={check}

@@ -55,18 +55,18 @@ interface RangeBoundFieldProps {
   /** The current bound. Infinite when the field is empty. */
   readonly value: number;
   /** The value that stands for an empty field: positive or negative infinity. */
-  readonly open: number;
+  readonly emptyValue: number;
   readonly onValue: (value: number) => void;
 }
 
 /** A field for one end of a range of numbers. It is empty when the range has no limit on this side. */
-export function RangeBoundField({ label, value, open, onValue }: RangeBoundFieldProps) {
+export function RangeBoundField({ label, value, emptyValue, onValue }: RangeBoundFieldProps) {
   const [problem, setProblem] = useState<string>();
   const [typedText, setTypedText] = useState(Number.isFinite(value) ? String(value) : "");
   const accept = (text: string) => {
     setTypedText(text);
     const parsed = parseNumber(text, { label, unit: "", min: -1e9, max: 1e9 });
-    if (text.trim() === "") onValue(open);
+    if (text.trim() === "") onValue(emptyValue);
     else if (parsed.ok) onValue(parsed.value);
     setProblem(parsed.ok || text.trim() === "" ? undefined : parsed.message);
   };

@@ -60,8 +60,8 @@ export async function getInputsIfDifferent(
 function copyAsDraft({ title, lesson }: LoadedScenario, inputs: RunInputs): LessonDraft | undefined {
   if (lesson === undefined) return undefined;
   const { scenes, until } = lesson;
-  const facts = { ...lesson.facts, chapter: undefined, lecture: undefined };
-  return { id: createRandomId(), title, facts, scenes, until, inputs, place: 0 };
+  const metadata = { ...lesson.metadata, chapter: undefined, lecture: undefined };
+  return { id: createRandomId(), title, metadata, scenes, until, inputs, place: 0 };
 }
 
 function createDraft(inputs: RunInputs): LessonDraft {
@@ -102,12 +102,12 @@ export async function reopenLessonEditor(services: AppServices): Promise<void> {
 }
 
 function toPlayableLesson(draft: LessonDraft) {
-  const { id, title, facts, scenes, until, inputs } = draft;
-  const lesson = { facts, scenes, until };
+  const { id, title, metadata, scenes, until, inputs } = draft;
+  const lesson = { metadata, scenes, until };
   return {
     name: id,
     title,
-    about: facts.question,
+    about: metadata.question,
     inputs: markAllScripted(inputs),
     at: lessonStartTime(draft),
     speed: 1,
@@ -149,9 +149,9 @@ export async function editSavedLesson(
   const parsed = parseScenarioRun(text, id, data === undefined ? {} : { data });
   const { notify } = services.store.getState();
   if ("problem" in parsed) {
-    if (parsed.wanted === undefined) return notify(parsed.problem);
-    const goOn = (dataset: ImportedDataset) => editSavedLesson(services, stored, dataset);
-    await openWithVectors(services, { by: "This lesson", data: parsed.wanted, goOn });
+    if (parsed.requiredDataset === undefined) return notify(parsed.problem);
+    const resume = (dataset: ImportedDataset) => editSavedLesson(services, stored, dataset);
+    await openWithVectors(services, { sourceName: "This lesson", data: parsed.requiredDataset, resume });
     return;
   }
   const { title, lesson, at } = parsed;
@@ -161,6 +161,6 @@ export async function editSavedLesson(
   const inputs = clearScriptMarks(parsed.inputs);
   await startRun(services, inputs, at, `Opened the run for “${title}”. Undo restores your run.`);
   await services.session.pause();
-  const { facts, scenes, until } = lesson;
-  services.store.getState().openDraftInEditor({ id, title, facts, scenes, until, inputs, place: 0 });
+  const { metadata, scenes, until } = lesson;
+  services.store.getState().openDraftInEditor({ id, title, metadata, scenes, until, inputs, place: 0 });
 }

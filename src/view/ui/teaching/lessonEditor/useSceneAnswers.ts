@@ -38,12 +38,12 @@ export function useSceneAnswers({ inputs, until }: LessonDraft, scenes: readonly
   const key = buildCacheKey(scenes);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key says all of the scenes that an answer depends on.
   const request = useMemo(() => ({ inputs, scenes, until }), [inputs, until, key]);
-  const [latest, setLatest] = useState<PlanResult & { readonly order: typeof request }>();
+  const [latest, setLatest] = useState<PlanResult & { readonly request: typeof request }>();
   useEffect(() => {
     if (request.scenes.length === 0) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    const report = (result: PlanResult) => signal.aborted || setLatest({ ...result, order: request });
+    const report = (result: PlanResult) => signal.aborted || setLatest({ ...result, request });
     const timer = setTimeout(() => {
       planScenes(request.inputs, request.scenes, request.until, signal).then(
         (plan) => report({ plan, problem: undefined }),
@@ -55,7 +55,7 @@ export function useSceneAnswers({ inputs, until }: LessonDraft, scenes: readonly
       controller.abort();
     };
   }, [planScenes, request]);
-  return latest?.order === request ? latest : { plan: undefined, problem: undefined };
+  return latest?.request === request ? latest : { plan: undefined, problem: undefined };
 }
 
 /**

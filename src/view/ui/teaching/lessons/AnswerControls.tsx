@@ -11,17 +11,17 @@ import { CurveAnswer } from "./CurveAnswer.tsx";
 
 interface ChoiceButtonProps {
   /** The key that does the same as the button. */
-  readonly sign: string | number;
-  readonly say: ReactNode;
+  readonly shortcut: string | number;
+  readonly label: ReactNode;
   readonly onChoose: () => void;
 }
 
 /** A large button that shows its keyboard shortcut. Used for answers and for sandbox actions. */
-export function ChoiceButton({ sign, say, onChoose }: ChoiceButtonProps) {
+export function ChoiceButton({ shortcut, label, onChoose }: ChoiceButtonProps) {
   return (
     <button type="button" className="lesson-choice row strong ink box large target" onClick={onChoose}>
-      <kbd>{sign}</kbd>
-      <span>{say}</span>
+      <kbd>{shortcut}</kbd>
+      <span>{label}</span>
     </button>
   );
 }
@@ -37,7 +37,7 @@ function Buttons({ question }: { readonly question: Extract<SceneQuestion, { kin
   return (
     <div className="line wrap" role="group" aria-label={question.words}>
       {options.map(({ digit, say, guess }) => (
-        <ChoiceButton key={digit} sign={digit} say={say} onChoose={() => answerLessonQuestion(services, guess)} />
+        <ChoiceButton key={digit} shortcut={digit} label={say} onChoose={() => answerLessonQuestion(services, guess)} />
       ))}
     </div>
   );

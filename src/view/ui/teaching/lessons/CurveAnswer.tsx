@@ -76,7 +76,7 @@ export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
           question={question}
           from={lane.from}
           to={lane.to}
-          drawn={sketch}
+          points={sketch}
           onDraw={(change) => changeDrawnCurve(services, change)}
           onDone={() => submitCurve(services)}
         />
@@ -96,7 +96,7 @@ export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
 interface CurveOutcomeProps {
   readonly question: DrawQuestion;
   readonly truth: SceneAnswer;
-  readonly drawn: readonly number[] | undefined;
+  readonly sketch: readonly number[] | undefined;
 }
 
 /** Says when the drawn curve differs most from the actual curve, and by how much. */
@@ -113,21 +113,21 @@ function describeLargestError(
 }
 
 /** Shows both curves and describes their largest difference. */
-export function CurveOutcome({ question, truth, drawn }: CurveOutcomeProps) {
+export function CurveOutcome({ question, truth, sketch }: CurveOutcomeProps) {
   const lane = useView(useShallow(selectSketchLane));
   if (lane === undefined) return null;
-  const caption = drawn === undefined ? "The actual curve." : describeLargestError(question, truth, drawn, lane);
+  const caption = sketch === undefined ? "The actual curve." : describeLargestError(question, truth, sketch, lane);
   return (
     <figure className="rows">
       <FieldFrame question={question} lane={lane}>
         <CurvePlot
-          drawn={drawn === undefined ? "" : curvePath(drawn, lane.highest)}
+          guess={sketch === undefined ? "" : curvePath(sketch, lane.highest)}
           truth={curvePath(truth.curve, lane.highest)}
           name={caption}
         />
       </FieldFrame>
       <figcaption>
-        {drawn === undefined ? null : (
+        {sketch === undefined ? null : (
           <span className="quiet">The line is your guess. The shaded curve is the result. </span>
         )}
         {caption}

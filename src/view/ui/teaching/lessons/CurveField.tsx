@@ -24,7 +24,7 @@ interface CurveFieldProps {
   readonly from: Micros;
   readonly to: Micros;
   /** Evenly spaced values of the curve so far. Undefined before the first stroke. */
-  readonly drawn: readonly number[] | undefined;
+  readonly points: readonly number[] | undefined;
   /** Receives an updater function, because the pointer may move several times between renders. */
   readonly onDraw: (change: (points: readonly number[]) => readonly number[]) => void;
   /** Called on Enter. The lesson editor omits it, because there every change applies immediately. */
@@ -46,10 +46,10 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 /** Returns the position as fractions of the field's width and height. */
 function getPointerPosition({ currentTarget, clientX, clientY }: PointerEvent): FieldPoint {
   const { left, top, width, height } = currentTarget.getBoundingClientRect();
-  return { across: (clientX - left) / width, down: (clientY - top) / height };
+  return { x: (clientX - left) / width, y: (clientY - top) / height };
 }
 
-export function CurveField({ question, from, to, drawn, onDraw, onDone }: CurveFieldProps) {
+export function CurveField({ question, from, to, points: drawn, onDraw, onDone }: CurveFieldProps) {
   const { highest } = question;
   const points = resampleCurve(drawn);
   const lastPoint = useRef<FieldPoint>(undefined);
@@ -91,7 +91,7 @@ export function CurveField({ question, from, to, drawn, onDraw, onDone }: CurveF
         lastPoint.current = undefined;
       }}
     >
-      <CurvePlot drawn={curvePath(points, highest)} />
+      <CurvePlot guess={curvePath(points, highest)} />
       {Array.from({ length: CURVE_HANDLE_COUNT }, (_, handle) => {
         const value = getHandleValue(points, handle);
         return (

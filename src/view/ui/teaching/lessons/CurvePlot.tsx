@@ -2,14 +2,14 @@ import { CURVE_VIEW_BOX } from "../../../../data/scenarios/lessons/curveViewBox.
 
 interface CurvePlotProps {
   /** SVG paths of the user's curve and the actual curve. Either may be empty. */
-  readonly drawn: string;
+  readonly guess: string;
   readonly truth?: string;
   /** The text for screen readers, which otherwise skip the picture. */
   readonly name?: string;
 }
 
 /** Plots the user's curve over the run's actual curve. */
-export function CurvePlot({ drawn, truth = "", name }: CurvePlotProps) {
+export function CurvePlot({ guess, truth = "", name }: CurvePlotProps) {
   const line = { strokeWidth: 3, vectorEffect: "non-scaling-stroke" } as const;
   return (
     <svg
@@ -29,7 +29,7 @@ export function CurvePlot({ drawn, truth = "", name }: CurvePlotProps) {
           stroke="var(--amber-text)"
         />
       )}
-      {drawn === "" ? null : <path {...line} d={drawn} fill="none" stroke="var(--ink)" />}
+      {guess === "" ? null : <path {...line} d={guess} fill="none" stroke="var(--ink)" />}
     </svg>
   );
 }

@@ -43,8 +43,8 @@ export function useHighlightedMember(): Address | undefined {
 }
 
 /** Outer radius of the ring in CSS pixels. With enough space, the ring is between the replica and its name. */
-export function getHighlightRadius({ reach, cardGap }: StageLayout["sizes"]): number {
-  return reach + Math.max(3, Math.min(6, cardGap));
+export function getHighlightRadius({ outerRadius, cardGap }: StageLayout["sizes"]): number {
+  return outerRadius + Math.max(3, Math.min(6, cardGap));
 }
 
 const CLIENT_RING_GAP_PX = 8;
@@ -56,14 +56,14 @@ function computeRingBox(
 ): (Box & { readonly borderRadius?: string }) | undefined {
   const replica = replicas.find(({ replicaId }) => replicaId === member);
   // Learners are drawn smaller than voters.
-  const size = 2 * getHighlightRadius(replica?.own ?? sizes);
+  const size = 2 * getHighlightRadius(replica?.ownSizes ?? sizes);
   if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
   if (member === CONTROLLER && controller !== undefined) {
     // The ring uses the margin above the box.
     const { width, height } = inflateBox(controller, controller.y);
     return { ...centreOf(controller), width, height, borderRadius: toScaledPx(2 * controller.y) };
   }
-  const clientBox = clients.find(({ clientId }) => clientId === member)?.pill;
+  const clientBox = clients.find(({ clientId }) => clientId === member)?.clientBox;
   if (clientBox === undefined) return undefined;
   return {
     ...centreOf(clientBox),
@@ -75,8 +75,8 @@ function computeRingBox(
 /** Shows each what-if value beside its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
   const parameters = useView(({ whatIf }) => whatIf?.question.numbers);
-  return placePins(layout, getNumberPins(parameters)).map(({ replica, room }) => (
-    <span key={replica} className="what-if-pin large" style={toCssPosition(centreOf(room))}>
+  return placePins(layout, getNumberPins(parameters)).map(({ replica, box }) => (
+    <span key={replica} className="what-if-pin large" style={toCssPosition(centreOf(box))}>
       <MemberWhatIfValues member={replica} />
     </span>
   ));
@@ -112,14 +112,14 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
           }}
         />
       )}
-      {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, say, isRight, room }) => (
+      {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, label, isCorrect, box }) => (
         <span
           key={replica}
           className="lesson-pin inverts medium strong unbroken ink box"
-          data-right={isRight ? "" : undefined}
-          style={toCssPosition(centreOf(room))}
+          data-right={isCorrect ? "" : undefined}
+          style={toCssPosition(centreOf(box))}
         >
-          {say}
+          {label}
         </span>
       ))}
       {isSearching ? null : <NumberPins layout={layout} />}

@@ -28,7 +28,7 @@ interface StepText {
   /** The situation that a question is about. It is shown before the question. */
   readonly premise?: string | undefined;
   readonly title: string;
-  readonly more: string;
+  readonly detail: string;
   /** Why the user's guess was wrong. It is shown below the explanation. */
   readonly correction?: string | undefined;
 }
@@ -37,16 +37,16 @@ interface StepText {
 function describeOutcome(progress: LessonProgress): StepText {
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   if (question === undefined || truth === undefined || Number.isNaN(truth.value))
-    return { title: "The question has no answer in this run.", more: question?.words ?? "" };
+    return { title: "The question has no answer in this run.", detail: question?.words ?? "" };
   if (!explanationHolds(question, truth))
-    return { title: `In this run the answer is: ${formatSceneAnswer(question, truth)}.`, more: "" };
+    return { title: `In this run the answer is: ${formatSceneAnswer(question, truth)}.`, detail: "" };
   const guess = progress.guesses[progress.sceneIndex];
   const reason = explainWrongGuess(question, truth, guess);
   // Some lessons have only a general explanation for the most common wrong guess.
   const isMissed = question.wrong === undefined && guess !== undefined && !isCorrectGuess(question, truth, guess);
   return {
     title: formatAnswerExplanation(question, truth),
-    more: isMissed ? explainTemptingAnswer(question) : "",
+    detail: isMissed ? explainTemptingAnswer(question) : "",
     correction: reason && `${reason.fact} ${reason.cost}`.trim(),
   };
 }
@@ -62,20 +62,20 @@ export function getSceneSentence({ lesson, plan }: LessonProgress, sceneIndex: n
 /** The lesson's own text for this step; empty when the author has not written one yet. */
 function getAuthoredText(progress: LessonProgress): StepText {
   const [scene, question] = [getCurrentScene(progress), getSceneQuestion(progress)];
-  if (progress.step === "over") return { title: progress.lesson.facts.takeHome, more: "" };
-  if (scene === undefined) return { title: "", more: "" };
+  if (progress.step === "over") return { title: progress.lesson.metadata.takeHome, detail: "" };
+  if (scene === undefined) return { title: "", detail: "" };
   // A scene's sentence is true only once the run has reached the scene.
   if (progress.step === "coming")
-    return { title: progress.sceneIndex === 0 ? progress.lesson.facts.question : "The run continues.", more: "" };
+    return { title: progress.sceneIndex === 0 ? progress.lesson.metadata.question : "The run continues.", detail: "" };
   if (getStopTime(progress) === undefined)
-    return { title: "The lesson’s next event does not happen in this run.", more: "" };
+    return { title: "The lesson’s next event does not happen in this run.", detail: "" };
   const sentence = getSceneSentence(progress, progress.sceneIndex);
   if (question !== undefined && !hasAnswerableQuestion(progress))
-    return { title: sentence, more: "The question is skipped because it has no answer in this run." };
-  if (question === undefined || progress.step === "said") return { title: sentence, more: "" };
-  if (progress.step === "asking") return { premise: sentence, title: question.words, more: "" };
+    return { title: sentence, detail: "The question is skipped because it has no answer in this run." };
+  if (question === undefined || progress.step === "said") return { title: sentence, detail: "" };
+  if (progress.step === "asking") return { premise: sentence, title: question.words, detail: "" };
   return progress.step === "watching"
-    ? { premise: sentence, title: question.words, more: "Watch." }
+    ? { premise: sentence, title: question.words, detail: "Watch." }
     : describeOutcome(progress);
 }
 
@@ -94,7 +94,7 @@ export function describeLessonStep(progress: LessonProgress): StepText {
   const text = getAuthoredText(progress);
   if (text.title !== "") return text;
   // A lesson can be played before all its texts are written.
-  return { title: text.premise || text.more || FALLBACK_TITLES[progress.step], more: "" };
+  return { title: text.premise || text.detail || FALLBACK_TITLES[progress.step], detail: "" };
 }
 
 /** Longer titles use a smaller font. */
@@ -118,7 +118,7 @@ function describeGuessResult(progress: LessonProgress): string {
 export function LessonHeading({
   premise = "",
   title,
-  more,
+  detail,
   correction = "",
   verdict = "",
 }: StepText & { readonly verdict?: string }) {
@@ -134,7 +134,7 @@ export function LessonHeading({
       <h2 className="lesson-title bold balanced" data-long={isLongText ? "" : undefined}>
         <UnbrokenText text={title} />
       </h2>
-      {more === "" ? null : <p className="large quiet balanced">{more}</p>}
+      {detail === "" ? null : <p className="large quiet balanced">{detail}</p>}
       {correction === "" ? null : (
         <p className="lesson-correction">
           <UnbrokenText text={correction} />

@@ -7,11 +7,11 @@ interface LessonPanelProps {
   /** The current step of the lesson, or undefined in the sandbox. */
   readonly step?: string | undefined;
   /** Identifies the current step. The text scrolls back to the top when this changes. */
-  readonly place?: string | undefined;
+  readonly stepKey?: string | undefined;
   /** True to hide the toolbar's settings, which would give away the answer. */
-  readonly covers?: boolean | undefined;
+  readonly coversToolbar?: boolean | undefined;
   readonly head?: ReactNode;
-  readonly told: ReactNode;
+  readonly narration: ReactNode;
   /** The controls below the text. */
   readonly children?: ReactNode;
 }
@@ -28,21 +28,29 @@ function useIsOutOfView(end: RefObject<Element | null>): boolean {
 }
 
 /** The panel layout shared by lessons, puzzles and the sandbox: a header, scrollable text and controls. */
-export function LessonPanel({ name, step, place = "", covers = false, head, told, children }: LessonPanelProps) {
+export function LessonPanel({
+  name,
+  step,
+  stepKey = "",
+  coversToolbar = false,
+  head,
+  narration,
+  children,
+}: LessonPanelProps) {
   const text = useRef<HTMLDivElement>(null);
   const end = useRef<HTMLSpanElement>(null);
   const isOutOfView = useIsOutOfView(end);
   useRootAttribute("lesson", step ?? "");
-  useRootAttribute("covers", covers ? "" : undefined);
+  useRootAttribute("covers", coversToolbar ? "" : undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new place has a new text
   useEffect(() => {
     if (text.current !== null) text.current.scrollTop = 0;
-  }, [place]);
+  }, [stepKey]);
   return (
     <section className="lesson column breaks tall low" aria-label={name} data-step={step}>
       <div className="row gap-1 fixed target">{head}</div>
       <div className="lesson-narration scroller rows gap-3" ref={text}>
-        {told}
+        {narration}
         <span className="lesson-end" ref={end} />
       </div>
       <div className="lesson-actions rows gap-3 fixed" data-more={isOutOfView ? "" : undefined}>

@@ -122,7 +122,7 @@ function NavigationLinks({ progress }: { readonly progress: LessonProgress }) {
   ];
   return links.map(([label, isOpen, onPress]) =>
     isOpen ? (
-      <LinkButton key={label} isTarget onPress={onPress}>
+      <LinkButton key={label} isStandalone onPress={onPress}>
         {label}
       </LinkButton>
     ) : null,
@@ -155,7 +155,7 @@ function Hint({ progress }: { readonly progress: LessonProgress }) {
 function FollowUp({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
-  const { tryThis } = progress.lesson.facts;
+  const { tryThis } = progress.lesson.metadata;
   if (progress.step === "over" && tryThis !== "" && !isEmbedded())
     return (
       <p className="large">
@@ -183,7 +183,11 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
   const narration = (
     <>
       {" "}
-      <WhatIfAnswer className="rows gap-3" title="lesson-title what-if-title bold balanced" more="large quiet balanced">
+      <WhatIfAnswer
+        className="rows gap-3"
+        title="lesson-title what-if-title bold balanced"
+        detail="large quiet balanced"
+      >
         <LessonNarration />
         <SceneMetricDisplay />
         <LessonSearchResults />
@@ -198,10 +202,10 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
     <LessonPanel
       name="Lesson"
       step={progress.step}
-      place={`${progress.sceneIndex} ${progress.step}`}
-      covers={shouldHideSettings(progress)}
+      stepKey={`${progress.sceneIndex} ${progress.step}`}
+      coversToolbar={shouldHideSettings(progress)}
       head={<LessonHeader progress={progress} />}
-      told={narration}
+      narration={narration}
     >
       {question === undefined ? null : <AnswerControls key={progress.sceneIndex} question={question} />}
       <div className="row wrap gap-4">
@@ -215,17 +219,17 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
 }
 
 function LoadingLesson() {
-  const question = useView(({ loadingScenario }) => loadingScenario?.lesson?.facts.question ?? "");
+  const question = useView(({ loadingScenario }) => loadingScenario?.lesson?.metadata.question ?? "");
   const text = useView(isReplayLoading)
-    ? { title: REPLAY_LOADING_TEXT, more: "" }
-    : { title: question, more: "Loading the lesson…" };
+    ? { title: REPLAY_LOADING_TEXT, detail: "" }
+    : { title: question, detail: "Loading the lesson…" };
   const narration = (
     <>
       <LessonHeading {...text} />
       <LoadingBar />
     </>
   );
-  return <LessonPanel name="Lesson" step="opening" told={narration} />;
+  return <LessonPanel name="Lesson" step="opening" narration={narration} />;
 }
 
 /** Renders the active lesson, its sandbox, or a placeholder while it loads. */

@@ -40,7 +40,7 @@ interface Row {
   readonly isShown: boolean;
   readonly price: string;
   /** Description of the mistake; empty when the product is right. */
-  readonly wrong: string;
+  readonly mistake: string;
 }
 
 /** Lists the products that a replica returned or missed, with the same notes as the search panel. */
@@ -49,9 +49,9 @@ function buildResultRows(comparison: SearchComparison, state: ViewState, replica
   const answer = config && getAnswerViaReplica(comparison, { ...state, config }, replicaId);
   return (answer === undefined ? [] : markResults(comparison, answer).products).map((product) => {
     const { item, isShown, mark } = product;
-    const { words = "", value = "" } = (mark && getProductNote(product)) ?? {};
+    const { label = "", value = "" } = (mark && getProductNote(product)) ?? {};
     const price = isShown ? formatProductValue(item.payload) : "";
-    return { name: item.payload.name, isShown, price, wrong: `${words} ${value}`.trim() };
+    return { name: item.payload.name, isShown, price, mistake: `${label} ${value}`.trim() };
   });
 }
 
@@ -104,7 +104,7 @@ function LocalResults() {
       : `${state.runId} ${progress.sceneIndex}`;
   });
   const [results, setResults] = useState<{
-    readonly place: string;
+    readonly stepKey: string;
     readonly replicaId: ReplicaId;
     readonly text: string;
     readonly rows: readonly Row[];
@@ -116,10 +116,10 @@ function LocalResults() {
     const { replicaId, query, k } = search;
     if (query.vector === undefined) return;
     // If the search fails, the table is omitted, because the text of the answer is sufficient.
-    session.ask("search", query.vector, k).then(
+    session.query("search", query.vector, k).then(
       (comparison) =>
         setResults({
-          place: stepKey,
+          stepKey,
           replicaId,
           text: query.text,
           rows: buildResultRows(comparison, store.getState(), replicaId),
@@ -127,12 +127,12 @@ function LocalResults() {
       () => setResults(undefined),
     );
   }, [session, store, stepKey]);
-  if (results === undefined || results.place !== stepKey) return null;
+  if (results === undefined || results.stepKey !== stepKey) return null;
   return <ResultsTable source={`Search on ${nameOf(results.replicaId)}`} text={results.text} rows={results.rows} />;
 }
 
 function hitToRow(hit: UserSearchHit, isShown: boolean): Row {
-  return { name: hit.name, isShown, price: "", wrong: describeHitFault(hit) };
+  return { name: hit.name, isShown, price: "", mistake: describeHitFault(hit) };
 }
 
 /**
@@ -167,20 +167,20 @@ interface ResultsTableProps {
 
 function ResultsTable({ source, text, rows }: ResultsTableProps) {
   const shownRows = rows
-    .toSorted((a, b) => Number(a.wrong === "") - Number(b.wrong === ""))
-    .filter(({ wrong }, index) => index < (wrong === "" ? DEFAULT_ROWS : MAX_ROWS));
+    .toSorted((a, b) => Number(a.mistake === "") - Number(b.mistake === ""))
+    .filter(({ mistake }, index) => index < (mistake === "" ? DEFAULT_ROWS : MAX_ROWS));
   const hiddenCount = rows.length - shownRows.length;
   return (
     <table className="lesson-found medium facts wide">
       <caption className="quiet">{text === "" ? source : `${source}: “${text}”`}</caption>
       <tbody>
-        {shownRows.map(({ name, isShown, price, wrong }) => (
-          <tr key={`${name} ${wrong}`} className={wrong === "" ? undefined : "bold"}>
-            <th scope="row" className={wrong === "" ? "one-line wide plain" : "one-line wide"}>
+        {shownRows.map(({ name, isShown, price, mistake }) => (
+          <tr key={`${name} ${mistake}`} className={mistake === "" ? undefined : "bold"}>
+            <th scope="row" className={mistake === "" ? "one-line wide plain" : "one-line wide"}>
               {isShown ? name : <del>{name}</del>}
             </th>
             <td className="unbroken">{price}</td>
-            <td className={wrong.length > MAX_NOWRAP_CHARS ? undefined : "unbroken"}>{wrong}</td>
+            <td className={mistake.length > MAX_NOWRAP_CHARS ? undefined : "unbroken"}>{mistake}</td>
           </tr>
         ))}
         {hiddenCount === 0 ? null : (

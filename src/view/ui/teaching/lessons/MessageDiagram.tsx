@@ -37,15 +37,15 @@ const VOTE_LABELS: Partial<Record<MessageShape, string>> = {
 
 const ms = (time: number) => `${Math.round(toMillis(micros(time)))} ms`;
 /** Rounds both ends before subtracting, so that the latencies along a path add up to the total. */
-const formatLatency = ({ sent, arrives }: SequenceArrow) =>
-  `${Math.round(toMillis(arrives)) - Math.round(toMillis(sent))} ms`;
+const formatLatency = ({ sentAfter, arrivesAfter }: SequenceArrow) =>
+  `${Math.round(toMillis(arrivesAfter)) - Math.round(toMillis(sentAfter))} ms`;
 const toPercent = (part: number) => `${100 * part}%`;
 const memberName = (member: Address) => (isClient(member) ? `client ${nameOf(member)}` : nameOf(member));
 
 /**
  * Fetches the messages for the current step. During a what-if preview, the old diagram stays until the next is ready.
  */
-function useStepMessages(): { readonly way: MessageSequence | undefined } | undefined {
+function useStepMessages(): { readonly sequence: MessageSequence | undefined } | undefined {
   const services = useServices();
   const [from, to] = [
     useView((state) => selectMessageDiagramSpan(state)?.from),
@@ -53,16 +53,16 @@ function useStepMessages(): { readonly way: MessageSequence | undefined } | unde
   ];
   const preview = useView((state) => state.preview);
   const hasWhatIf = useView(({ whatIf }) => whatIf !== undefined);
-  const [result, setResult] = useState<{ readonly to: Micros; readonly way: MessageSequence | undefined }>();
+  const [result, setResult] = useState<{ readonly to: Micros; readonly sequence: MessageSequence | undefined }>();
   useEffect(() => {
     if (from === undefined || to === undefined) return undefined;
     let isMounted = true;
     void notifyOnError(services, () =>
-      services.session.ask("chronicle", { from, to, limit: MAX_SEQUENCE_EVENTS }),
+      services.session.query("chronicle", { from, to, limit: MAX_SEQUENCE_EVENTS }),
     ).then(
       (part) =>
         isMounted &&
-        setResult({ to, way: part && extractMessageSequence(part, preview === undefined ? undefined : to) }),
+        setResult({ to, sequence: part && extractMessageSequence(part, preview === undefined ? undefined : to) }),
     );
     return () => {
       isMounted = false;
@@ -72,16 +72,18 @@ function useStepMessages(): { readonly way: MessageSequence | undefined } | unde
 }
 
 /** The diagram in words, for screen readers. */
-function describeDiagram({ arrows, waited }: MessageSequence): string {
+function describeDiagram({ arrows, clientWait }: MessageSequence): string {
   const steps = arrows
     .filter(({ isDecisive }) => isDecisive)
     .map(
       (arrow) =>
         `${memberName(arrow.from)} to ${memberName(arrow.to)}: ${arrow.label ?? VOTE_LABELS[arrow.shape] ?? formatLatency(arrow)}.`,
     );
-  return ["Messages over time.", ...steps, ...(waited === undefined ? [] : [`Acknowledged after ${ms(waited)}.`])].join(
-    " ",
-  );
+  return [
+    "Messages over time.",
+    ...steps,
+    ...(clientWait === undefined ? [] : [`Acknowledged after ${ms(clientWait)}.`]),
+  ].join(" ");
 }
 
 function regionOf(member: Address, { regions, replicaCount }: ClusterConfig): string | undefined {
@@ -97,18 +99,22 @@ interface ArrowProps {
 }
 
 /** The line of a message. One that arrives after the end of the diagram stops there. */
-function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }, length, heightOf }: ArrowProps) {
+function ArrowLine({
+  arrow: { from, to, sentAfter, arrivesAfter, shape, term, isDecisive },
+  length,
+  heightOf,
+}: ArrowProps) {
   const hueOf = stableTermHues(useView(({ lanes }) => lanes.leaderships));
-  if (sent >= length) return null;
-  const drawnFraction = Math.min(1, (length - sent) / (arrives - sent));
-  const x = toPercent(Math.min(1, arrives / length));
+  if (sentAfter >= length) return null;
+  const drawnFraction = Math.min(1, (length - sentAfter) / (arrivesAfter - sentAfter));
+  const x = toPercent(Math.min(1, arrivesAfter / length));
   const y = toPercent(heightOf(from) + drawnFraction * (heightOf(to) - heightOf(from)));
   const isCopy = drawnFraction === 1 && (shape === "entries" || shape === "copy");
   return (
     <g className="message-diagram-arrow" data-decisive={isDecisive ? "" : undefined}>
       {isCopy ? <rect className="message-diagram-entry" x={x} y={y} fill={`var(--term-${hueOf(term ?? 1)})`} /> : null}
       <line
-        x1={toPercent(sent / length)}
+        x1={toPercent(sentAfter / length)}
         y1={toPercent(heightOf(from))}
         x2={x}
         y2={y}
@@ -120,11 +126,11 @@ function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }
 
 /** Labels a decisive message with its latency or vote, clear of the other members' lines. */
 function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly gap: number }) {
-  const { from, to, sent, arrives, shape, isDecisive } = arrow;
+  const { from, to, sentAfter, arrivesAfter, shape, isDecisive } = arrow;
   const text =
     arrow.label ??
     VOTE_LABELS[shape] ??
-    ((arrives - sent) / length < MIN_LABELLED_ARROW_WIDTH ? undefined : formatLatency(arrow));
+    ((arrivesAfter - sentAfter) / length < MIN_LABELLED_ARROW_WIDTH ? undefined : formatLatency(arrow));
   if (!isDecisive || text === undefined) return null;
   const rise = heightOf(to) - heightOf(from);
   const fraction = gap / 2 / Math.abs(rise);
@@ -135,7 +141,7 @@ function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly ga
   return (
     <text
       className="message-diagram-words bold"
-      x={toPercent((sent + part * (arrives - sent)) / length)}
+      x={toPercent((sentAfter + part * (arrivesAfter - sentAfter)) / length)}
       y={toPercent(heightOf(from) + part * rise)}
       dx={isFirst ? "-0.7em" : "0.7em"}
       dy={isFirst === rise > 0 ? "0.25em" : "-0.25em"}
@@ -169,15 +175,15 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
   );
 }
 
-function Diagram({ way }: { readonly way: MessageSequence }) {
+function Diagram({ sequence }: { readonly sequence: MessageSequence }) {
   const cluster = useView(({ config }) => config?.cluster);
   const highlighted = useHighlightedMember();
-  const { arrows, length, waited, search } = way;
-  const members = sequenceParticipants(way);
+  const { arrows, length, clientWait, search } = sequence;
+  const members = sequenceParticipants(sequence);
   const gap = 1 / members.length;
   const heightOf = (member: Address) => (members.indexOf(member) + 0.5) * gap;
   return (
-    <div className="message-diagram-frame" role="img" aria-label={describeDiagram(way)}>
+    <div className="message-diagram-frame" role="img" aria-label={describeDiagram(sequence)}>
       <div className="message-diagram-names">
         {members.map((member) => (
           <p key={member} className="message-diagram-name" data-looked={member === highlighted ? "" : undefined}>
@@ -198,11 +204,11 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
         >
           <path d="M0 0L10 5L0 10Z" />
         </marker>
-        {waited === undefined ? null : (
+        {clientWait === undefined ? null : (
           <>
-            <rect className="message-diagram-wait" width={toPercent(waited / length)} height="100%" />
+            <rect className="message-diagram-wait" width={toPercent(clientWait / length)} height="100%" />
             <text className="message-diagram-acknowledged bold" y="-0.7em">
-              acknowledged after {ms(waited)}
+              acknowledged after {ms(clientWait)}
             </text>
           </>
         )}
@@ -210,12 +216,12 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
         {search === undefined ? null : (
           <text
             className="message-diagram-words bold"
-            x={toPercent(search.answered / length)}
+            x={toPercent(search.answeredAfter / length)}
             y={toPercent(heightOf(search.client))}
             dx="0.5em"
             dy="-0.7em"
           >
-            search: {ms(search.answered - search.asked)}
+            search: {ms(search.answeredAfter - search.askedAfter)}
           </text>
         )}
         {members.map((member) => (
@@ -257,10 +263,10 @@ export default function MessageDiagram() {
   if (result === undefined) return null;
   return (
     <section className="message-diagram rows" aria-label="Messages over time">
-      {result.way === undefined ? (
+      {result.sequence === undefined ? (
         <p className="centre rows quiet">There has been no write or failover since the last scene.</p>
       ) : (
-        <Diagram way={result.way} />
+        <Diagram sequence={result.sequence} />
       )}
     </section>
   );

@@ -25,9 +25,9 @@ interface OutcomeProps {
 
 /** A row in the list of answers. */
 interface Answer {
-  readonly say: string;
-  readonly isRight: boolean;
-  readonly isYours: boolean;
+  readonly label: string;
+  readonly isCorrect: boolean;
+  readonly isUserGuess: boolean;
 }
 
 /** All choices of the question, or only the right answer and the guess for questions without choices. */
@@ -35,9 +35,9 @@ function listAnswers({ question, truth, guess }: OutcomeProps): readonly Answer[
   if (question.kind === "choose") {
     const right = trueChoices(question.choices, truth);
     return question.choices.map((choice, index) => ({
-      say: choice.say,
-      isRight: right.includes(choice),
-      isYours: guess === index,
+      label: choice.say,
+      isCorrect: right.includes(choice),
+      isUserGuess: guess === index,
     }));
   }
   const isGuessCorrect = guess !== undefined && isCorrectGuess(question, truth, guess);
@@ -45,27 +45,27 @@ function listAnswers({ question, truth, guess }: OutcomeProps): readonly Answer[
   // A formatted duration already includes its unit.
   const valueText = question.kind === "number" && !/[a-z]/.test(value) ? `${value} ${question.unit}` : value;
   const right = {
-    say: question.measure.of === "kept" ? `${valueText} left` : valueText,
-    isRight: true,
-    isYours: false,
+    label: question.measure.of === "kept" ? `${valueText} left` : valueText,
+    isCorrect: true,
+    isUserGuess: false,
   };
   if (guess === undefined) return [right];
   // A close numeric guess counts as right, but gets its own row beside the exact value.
-  if (isGuessCorrect && (question.kind !== "number" || guess === truth.value)) return [{ ...right, isYours: true }];
-  return [right, { say: formatGuess(question, guess), isRight: isGuessCorrect, isYours: true }];
+  if (isGuessCorrect && (question.kind !== "number" || guess === truth.value)) return [{ ...right, isUserGuess: true }];
+  return [right, { label: formatGuess(question, guess), isCorrect: isGuessCorrect, isUserGuess: true }];
 }
 
 function Results(props: OutcomeProps) {
   return (
     <ul className="lesson-results line wrap" aria-label="Answers">
-      {listAnswers(props).map(({ say, isRight: isCorrect, isYours }) => (
+      {listAnswers(props).map(({ label, isCorrect, isUserGuess }) => (
         <li
-          key={`${say} ${isYours}`}
+          key={`${label} ${isUserGuess}`}
           className="row gap-1 box large pad-y-1 pad-x-3"
           data-right={isCorrect ? "" : undefined}
-          data-yours={isYours ? "" : undefined}
+          data-yours={isUserGuess ? "" : undefined}
         >
-          {isYours ? `Your guess: ${say}` : say}
+          {isUserGuess ? `Your guess: ${label}` : label}
           {isCorrect ? <Check size={18} aria-label="right" /> : null}
         </li>
       ))}
@@ -77,7 +77,7 @@ function Results(props: OutcomeProps) {
 export function QuestionOutcome(props: OutcomeProps) {
   const { question, truth, guess } = props;
   if (question.kind !== "draw") return <Results {...props} />;
-  return <CurveOutcome question={question} truth={truth} drawn={typeof guess === "object" ? guess : undefined} />;
+  return <CurveOutcome question={question} truth={truth} sketch={typeof guess === "object" ? guess : undefined} />;
 }
 
 /** A link that plays the same question in another mode of replication. */
@@ -93,7 +93,7 @@ export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, 
 /** Links to try a wrong guess, to get another question, and to see the answer in another mode of replication. */
 export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
   const services = useServices();
-  const hasOtherMode = useView((state) => selectLessonProgress(state)?.lesson.facts.another !== undefined);
+  const hasOtherMode = useView((state) => selectLessonProgress(state)?.lesson.metadata.another !== undefined);
   const isMissed = guess !== undefined && !isCorrectGuess(question, truth, guess);
   const trial = explainWrongGuess(question, truth, guess)?.trial;
   return (

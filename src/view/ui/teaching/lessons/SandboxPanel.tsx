@@ -4,7 +4,7 @@ import { Minus, Pause, Play, Plus } from "lucide-react";
 import { useEffect } from "react";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
-import { replicasToAcknowledge, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { replicasToAcknowledge, usesWriteQuorum } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { leaveSandbox } from "../../../controllers/lessons/lessonPlayback.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
@@ -38,7 +38,7 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
   const step = (key: "+" | "-", name: string, next: number) => {
     const Icon = key === "+" ? Plus : Minus;
     const canStep = next >= 1 && next <= cluster.replicaCount;
-    return waitsForW(cluster) ? (
+    return usesWriteQuorum(cluster) ? (
       <button
         type="button"
         className="lesson-step box rows centre"
@@ -66,11 +66,11 @@ export function SandboxButtons() {
   const services = useServices();
   // The buttons act on the real run, even while a what-if preview is shown.
   const name = useRealRunView((state) => getFaultTarget(state)?.name);
-  const isPartitioned = useRealRunView(({ cuts }) => cuts.length > 0);
+  const isPartitioned = useRealRunView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
   const cluster = useRealRunView(({ config }) => config?.cluster);
   const showsLoad = useView(({ view }) => view === "load");
   const choice = (key: keyof typeof SANDBOX_ACTIONS, label: string) => (
-    <ChoiceButton sign={key.toUpperCase()} say={label} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
+    <ChoiceButton shortcut={key.toUpperCase()} label={label} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
   );
   const partitionLabel = isPartitioned ? "Heal the network" : name && `Isolate ${name}`;
   const mode = cluster && getNextMode(cluster.mode);
@@ -99,10 +99,10 @@ export function describeSandbox(state: ViewState): { readonly title: string; rea
 
 function PlayLink() {
   const services = useServices();
-  const isPlaying = useView(({ playing }) => playing);
+  const isPlaying = useView(({ isPlaying: playing }) => playing);
   const Icon = isPlaying ? Pause : Play;
   return (
-    <LinkButton isTarget onPress={() => performAction(actionById("playPause"), services)}>
+    <LinkButton isStandalone onPress={() => performAction(actionById("playPause"), services)}>
       <Icon size={16} aria-hidden="true" /> {isPlaying ? "Pause" : "Let it run"}
     </LinkButton>
   );
@@ -117,9 +117,9 @@ export function SandboxPanel() {
     <LessonPanel
       name="What if"
       head={<p className="quiet">Changes here do not affect the lesson</p>}
-      told={
+      narration={
         <>
-          <LessonHeading title={title} more={more} />
+          <LessonHeading title={title} detail={more} />
           <SandboxButtons />
           {isIdle ? (
             <p>

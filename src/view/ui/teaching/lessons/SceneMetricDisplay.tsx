@@ -49,7 +49,7 @@ export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
   if (progress === undefined || selectSketchLane(state) !== undefined) return undefined;
   // A followed item's labels replace the other items' squares, which would otherwise show the answer.
   if (progress.step === "answered" && selectFollowedId(state) === undefined) return undefined;
-  const isKnown = progress.step === "coming" || state.travelled.end >= (progress.plan[progress.sceneIndex]?.at ?? 0);
+  const isKnown = progress.step === "coming" || state.extent.end >= (progress.plan[progress.sceneIndex]?.at ?? 0);
   return isKnown ? getCurrentScene(progress)?.figure : undefined;
 }
 

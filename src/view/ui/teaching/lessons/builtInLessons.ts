@@ -7,7 +7,7 @@ import { checkScenario, compileScenario } from "../../../../data/scenarios/scena
 import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 
-type LessonFacts = LoadedLesson["lesson"]["facts"];
+type LessonFacts = LoadedLesson["lesson"]["metadata"];
 
 /** Returns the lesson, or the reason why it cannot be loaded. `seed` overrides the lesson's seed. */
 export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | { readonly problem: string } {
@@ -19,7 +19,7 @@ export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | {
   const { title, about, config, commands, view, lesson, scenes, until } = compiled.value;
   if (lesson === undefined) return { problem: `“${name}” is a scenario, not a lesson.` };
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
-  return { name, title, about, inputs, at: view.at, speed: view.speed, lesson: { facts: lesson, scenes, until } };
+  return { name, title, about, inputs, at: view.at, speed: view.speed, lesson: { metadata: lesson, scenes, until } };
 }
 
 /** Returns all built-in lessons in teaching order. */
@@ -38,6 +38,6 @@ export function getBuiltInLessonFacts(name: string): LessonFacts {
   if (cached !== undefined) return cached;
   const scenario = loadBuiltInLesson(name);
   if ("problem" in scenario) throw new Error(scenario.problem);
-  factsByName.set(name, scenario.lesson.facts);
-  return scenario.lesson.facts;
+  factsByName.set(name, scenario.lesson.metadata);
+  return scenario.lesson.metadata;
 }

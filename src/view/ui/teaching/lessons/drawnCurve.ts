@@ -18,8 +18,8 @@ const POINT_COUNT = (CURVE_HANDLE_COUNT - 1) * POINTS_PER_HANDLE + 1;
 
 /** A position as fractions of the field's width and height, measured from the top left. */
 export interface FieldPoint {
-  readonly across: number;
-  readonly down: number;
+  readonly x: number;
+  readonly y: number;
 }
 
 /** Resamples the curve to `POINT_COUNT` values. They are all zero if nothing has been drawn. */
@@ -68,8 +68,8 @@ export function moveCurveHandle(points: readonly number[], handle: number, value
 export function moveNearestHandle(points: readonly number[], highest: number, point: FieldPoint): readonly number[] {
   return moveCurveHandle(
     points,
-    Math.round(clampToUnit(point.across) * (CURVE_HANDLE_COUNT - 1)),
-    highest * (1 - clampToUnit(point.down)),
+    Math.round(clampToUnit(point.x) * (CURVE_HANDLE_COUNT - 1)),
+    highest * (1 - clampToUnit(point.y)),
   );
 }
 
@@ -80,13 +80,13 @@ export function applyCurveStroke(
   from: FieldPoint,
   to: FieldPoint,
 ): readonly number[] {
-  const [left, right] = from.across <= to.across ? [from, to] : [to, from];
-  const indexOf = ({ across }: FieldPoint) => Math.round(clampToUnit(across) * (points.length - 1));
+  const [left, right] = from.x <= to.x ? [from, to] : [to, from];
+  const indexOf = ({ x }: FieldPoint) => Math.round(clampToUnit(x) * (points.length - 1));
   const [first, last] = [indexOf(left), indexOf(right)];
   return points.map((value, index) => {
     if (index < first || index > last) return value;
     // The last point of the stroke has exactly the height of the pointer.
     const fraction = first === last ? Number(right === to) : (index - first) / (last - first);
-    return highest * (1 - clampToUnit(left.down + (right.down - left.down) * fraction));
+    return highest * (1 - clampToUnit(left.y + (right.y - left.y) * fraction));
   });
 }

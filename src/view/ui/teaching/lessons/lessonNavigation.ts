@@ -40,7 +40,7 @@ export function openNextLesson(services: AppServices): void {
 export async function askAboutAnotherRun(services: AppServices): Promise<void> {
   const state = services.store.getState();
   const [{ scenario }, progress] = [state, selectLessonProgress(state)];
-  const name = progress?.lesson.facts.another;
+  const name = progress?.lesson.metadata.another;
   if (scenario === undefined || progress === undefined || name === undefined) return;
   const otherLesson = loadBuiltInLesson(name);
   if ("problem" in otherLesson) return state.notify(otherLesson.problem);

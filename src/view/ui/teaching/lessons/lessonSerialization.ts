@@ -11,15 +11,15 @@ export function toInitialRunContent({ inputs, at, speed }: LoadedScenario): RunC
 }
 
 export function serializeLesson(scenario: LoadedScenario, lesson: GuidedLesson): RunContent {
-  return { ...toInitialRunContent(scenario), chapter: { ...lesson, title: scenario.title } };
+  return { ...toInitialRunContent(scenario), lessonDefinition: { ...lesson, title: scenario.title } };
 }
 
 /** Returns undefined if the content is a plain run without questions. */
 export function deserializeLesson(
-  { inputs, place, speed, chapter: lesson }: RunContent,
+  { inputs, moment, speed, lessonDefinition: lesson }: RunContent,
   name: string,
 ): LoadedScenario | undefined {
   if (lesson === undefined) return undefined;
-  const { title, facts } = lesson;
-  return { name, title, about: facts.question, inputs: markAllScripted(inputs), at: place.at, speed, lesson };
+  const { title, metadata } = lesson;
+  return { name, title, about: metadata.question, inputs: markAllScripted(inputs), at: moment.at, speed, lesson };
 }

@@ -27,7 +27,7 @@ export async function openScenario(
     const isShown = services.store.getState().scenario === result && !isEmbedded(location.search);
     return isShown && result.warning !== undefined ? notifyUntilDismissed(result.warning) : undefined;
   }
-  if (result.wanted === undefined) return notify(result.problem);
-  const goOn = (data: ImportedDataset) => openScenario(services, text, name, { ...choices, data });
-  await openWithVectors(services, { by: `“${name}”`, data: result.wanted, goOn });
+  if (result.requiredDataset === undefined) return notify(result.problem);
+  const resume = (data: ImportedDataset) => openScenario(services, text, name, { ...choices, data });
+  await openWithVectors(services, { sourceName: `“${name}”`, data: result.requiredDataset, resume });
 }

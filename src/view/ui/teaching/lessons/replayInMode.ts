@@ -1,7 +1,7 @@
 /** Replays a scene's question in another replication mode and shows the answer for that mode. */
 
 import { capitalize } from "../../../../base/formatText.ts";
-import { earlier } from "../../../../base/units.ts";
+import { minTime } from "../../../../base/units.ts";
 import { formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { Measure, Scene } from "../../../../model/protocol/lessons/lessonScenes.ts";
@@ -48,7 +48,7 @@ async function planAndReplay(services: AppServices, mode: ReplicationMode): Prom
   const pendingWrite = asksAboutCopies
     ? commands.findLast(({ at, command }) => command.kind === "write" && at < stop)
     : undefined;
-  const at = earlier(stop, pendingWrite?.at ?? stop);
+  const at = minTime(stop, pendingWrite?.at ?? stop);
   const replayScenes: readonly Scene[] = [
     { at, speed, notes: "", say: `Now the same run ${MODE_CONDITION_PHRASES[mode]}. ${ask.words}` },
     {

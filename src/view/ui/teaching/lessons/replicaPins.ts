@@ -8,8 +8,8 @@ import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../
 /** A label on a replica, after a question was answered. */
 interface Pin {
   readonly replica: number;
-  readonly say: string;
-  readonly isRight: boolean;
+  readonly label: string;
+  readonly isCorrect: boolean;
 }
 
 /**
@@ -20,9 +20,9 @@ export function getAnswerPins(progress: LessonProgress): readonly Pin[] {
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   if (progress.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
   const guess = progress.guesses[progress.sceneIndex];
-  const right = { replica: truth.value, say: guess === truth.value ? "✓ your guess" : "✓ leader", isRight: true };
+  const right = { replica: truth.value, label: guess === truth.value ? "✓ your guess" : "✓ leader", isCorrect: true };
   if (typeof guess !== "number" || guess === truth.value) return [right];
-  return [right, { replica: guess, say: "your guess", isRight: false }];
+  return [right, { replica: guess, label: "your guess", isCorrect: false }];
 }
 
 /** One pin for each replica that has what-if values. */
@@ -43,6 +43,6 @@ export function placePins<PinType extends Pick<Pin, "replica">>(layout: StageLay
     const box = replicaLayout && findSpaceBeside(layout, replicaLayout, PIN_SIZE, placedBoxes);
     if (box === undefined) return [];
     placedBoxes.push(box);
-    return [{ ...pin, room: box }];
+    return [{ ...pin, box }];
   });
 }

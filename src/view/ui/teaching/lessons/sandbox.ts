@@ -12,7 +12,7 @@ import type { ReplicationMode } from "../../../../model/protocol/config/config.t
 import {
   electionTimeoutOf,
   replicasToAcknowledge,
-  waitsForW,
+  usesWriteQuorum,
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type { FileActions, GuessTrial } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
@@ -67,12 +67,15 @@ interface SandboxOptions {
   readonly at?: Micros | undefined;
   readonly speed: number;
   /** A suggestion of what to try. */
-  readonly about: string;
+  readonly suggestion: string;
   readonly actions?: FileActions | undefined;
 }
 
 /** Opens the sandbox on the lesson's run and performs the initial actions. */
-async function startSandbox(services: AppServices, { at, speed, about, actions = [] }: SandboxOptions): Promise<void> {
+async function startSandbox(
+  services: AppServices,
+  { at, speed, suggestion, actions = [] }: SandboxOptions,
+): Promise<void> {
   const { session, store } = services;
   const { scenario } = store.getState();
   const progress = selectLessonProgress(store.getState());
@@ -81,7 +84,7 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
     // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
     // first.
     if (actions.length > 0 && store.getState().shard !== undefined) store.getState().showShard(undefined);
-    await session.hold(undefined);
+    await session.holdAt(undefined);
     await session.pause();
     if (at !== undefined) await session.seek(at);
     await session.setPlaybackRate(speed);
@@ -89,18 +92,18 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
       ...scenario,
       at: at ?? scenario.at,
       speed,
-      about,
+      about: suggestion,
       lesson: undefined,
       suspendedLesson: { scenario, progress },
     };
     store.getState().enterSandbox(sandbox);
     // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
     const { inputs, at: now } = await session.inputs();
-    const [first, ...more] = compileButtonPress(actions, inputs, now);
+    const [first, ...extraCommands] = compileButtonPress(actions, inputs, now);
     // A closing suggestion can be about another product than the last scene.
-    const request = [first, ...more].find((command) => command?.kind === "write" || command?.kind === "read");
+    const request = [first, ...extraCommands].find((command) => command?.kind === "write" || command?.kind === "read");
     if (request !== undefined) store.getState().chooseItem(request.kind === "read" ? request.id : request.draft.id);
-    if (first !== undefined && (await dispatchCommand(services, first, { more }))) await session.play();
+    if (first !== undefined && (await dispatchCommand(services, first, { extraCommands }))) await session.play();
   });
 }
 
@@ -116,7 +119,7 @@ export async function openSandbox(services: AppServices): Promise<void> {
   const progress = selectLessonProgress(services.store.getState());
   if (progress === undefined) return;
   const { speed } = getQuestionTiming(progress, progress.sceneIndex);
-  await startSandbox(services, { speed, about: "" });
+  await startSandbox(services, { speed, suggestion: "" });
 }
 
 /**
@@ -132,7 +135,7 @@ export async function tryGuess(services: AppServices, trial: GuessTrial): Promis
   const run = buildGuessTrialRun({ inputs: scenario.inputs, until: progress.lesson.until }, scene, at, trial);
   await prepareReplay(services, () =>
     run === undefined
-      ? startSandbox(services, { at, speed, about: trial.say, actions: trial.actions })
+      ? startSandbox(services, { at, speed, suggestion: trial.say, actions: trial.actions })
       : playSideRun(services, run, at),
   );
 }
@@ -146,15 +149,15 @@ export async function tryLessonSuggestion(services: AppServices): Promise<void> 
   const progress = selectLessonProgress(store.getState());
   if (progress === undefined) return;
   const last = progress.plan.findLastIndex(({ answer }) => answer !== undefined);
-  const { tryThis: about, firstStep, tryFrom } = progress.lesson.facts;
+  const { tryThis: suggestion, firstStep, tryFrom } = progress.lesson.metadata;
   const { at, speed } = getQuestionTiming(progress, Math.max(0, last));
   const end = progress.plan.at(-1);
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
-  await startSandbox(services, { at: from, speed, about, actions: firstStep });
-  const panel = findMentionedPanel(about);
+  await startSandbox(services, { at: from, speed, suggestion, actions: firstStep });
+  const panel = findMentionedPanel(suggestion);
   if (panel === "shop") store.getState().openResult(undefined);
   else if (panel !== undefined) store.getState().openPanel(panel);
-  else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().openView("rules");
+  else if (firstStep === undefined && suggestion.startsWith("Compare the rules")) store.getState().openView("rules");
 }
 
 /** Resumes playback after the user's first change. Returns a function that cancels this. */
@@ -206,7 +209,7 @@ function buildIsolateCommand(id: ReplicaId, state: ViewState): UserCommand | und
 
 async function toggleIsolation(services: AppServices): Promise<void> {
   const state = getLatestState(services);
-  if (state.cuts.length > 0) return void (await dispatchCommand(services, { kind: "heal" }));
+  if (state.disconnectedLinks.length > 0) return void (await dispatchCommand(services, { kind: "heal" }));
   const target = getFaultTarget(state);
   const isolate = target && buildIsolateCommand(target.id, state);
   if (isolate === undefined) return;
@@ -221,7 +224,7 @@ async function stepWriteQuorum(services: AppServices, step: number): Promise<voi
   const problem = await queueConfigChange(services, ({ cluster }) => {
     const { writeQuorum, readQuorum, replicaCount } = cluster;
     const stays = `Writes still wait for ${replicasToAcknowledge(cluster)} of ${replicaCount} replicas`;
-    if (!waitsForW(cluster)) return `${stays}. The number is fixed in this replication mode.`;
+    if (!usesWriteQuorum(cluster)) return `${stays}. The number is fixed in this replication mode.`;
     const next = writeQuorum + step;
     if (next < 1 || next > replicaCount) return `${stays}. That is the ${step < 0 ? "minimum" : "maximum"}.`;
     notice = `Writes now wait for ${next} of ${replicaCount} replicas instead of ${writeQuorum}.`;

@@ -48,18 +48,18 @@ export function attachLessonProgress(content: RunContent, state: ViewState): Run
   if (progress === undefined) {
     if (suspendedLesson === undefined || scenario.lesson !== undefined) return content;
     const lesson = { ...suspendedLesson.progress.lesson, title: scenario.title };
-    return { ...content, chapter: lesson, scene: { ...toSavedScene(suspendedLesson.progress), step: "free" } };
+    return { ...content, lessonDefinition: lesson, scene: { ...toSavedScene(suspendedLesson.progress), step: "free" } };
   }
   const lessonContent = {
     ...content,
-    chapter: { ...progress.lesson, title: scenario.title },
+    lessonDefinition: { ...progress.lesson, title: scenario.title },
     scene: toSavedScene(progress),
   };
   return suspendedLesson === undefined
     ? lessonContent
     : {
         ...lessonContent,
-        within: { lesson: suspendedLesson.scenario.name, scene: toSavedScene(toBuiltInChoices(suspendedLesson)) },
+        parentLesson: { lesson: suspendedLesson.scenario.name, scene: toSavedScene(toBuiltInChoices(suspendedLesson)) },
       };
 }
 
@@ -73,12 +73,12 @@ function restorePlayState({ lesson }: LoadedLesson, scene: SavedLessonProgress):
 }
 
 /** Restores the lesson that this side run belongs to, if that lesson still exists. */
-function restoreParentLesson({ within }: RunContent): Pick<LoadedScenario, "suspendedLesson"> {
-  if (within === undefined) return {};
-  const scenario = loadBuiltInLesson(within.lesson);
+function restoreParentLesson({ parentLesson }: RunContent): Pick<LoadedScenario, "suspendedLesson"> {
+  if (parentLesson === undefined) return {};
+  const scenario = loadBuiltInLesson(parentLesson.lesson);
   return "problem" in scenario
     ? {}
-    : { suspendedLesson: { scenario, progress: restorePlayState(scenario, within.scene) } };
+    : { suspendedLesson: { scenario, progress: restorePlayState(scenario, parentLesson.scene) } };
 }
 
 /** Runs saved before model version 6 have no text in their search commands, so copy it from the built-in lesson. */
@@ -98,13 +98,13 @@ function restoreSearchTexts(inputs: RunInputs, name: string | undefined): RunInp
 
 /** The lesson that was saved with a run; undefined when there is none. */
 export function restoreSavedLesson(content: RunContent): RestoredLesson | undefined {
-  const { chapter: lesson, scene, inputs } = content;
+  const { lessonDefinition: lesson, scene, inputs } = content;
   if (lesson === undefined || scene === undefined) return undefined;
-  const { title, facts } = lesson;
+  const { title, metadata } = lesson;
   const scenario = {
     name: content.lesson ?? title,
     title,
-    about: facts.question,
+    about: metadata.question,
     inputs: restoreSearchTexts(keepOnlyScripted(inputs), content.lesson),
     at: lessonStartTime(lesson),
     speed: 1,
@@ -112,7 +112,7 @@ export function restoreSavedLesson(content: RunContent): RestoredLesson | undefi
   };
   if (scene.step !== "free")
     return { scenario: { ...scenario, ...restoreParentLesson(content) }, left: fromSavedScene(scene) };
-  const sandboxScenario = { ...scenario, about: facts.tryThis, lesson: undefined };
+  const sandboxScenario = { ...scenario, about: metadata.tryThis, lesson: undefined };
   return {
     scenario: { ...sandboxScenario, suspendedLesson: { scenario, progress: restorePlayState(scenario, scene) } },
     left: undefined,

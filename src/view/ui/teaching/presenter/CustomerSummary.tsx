@@ -22,14 +22,14 @@ interface PhonesProps {
   /** The state of each phone, which its colour shows. */
   readonly states: readonly string[];
   /** The size of the largest group, so that phones are drawn at the same scale in every group. */
-  readonly most: number;
+  readonly maxPhones: number;
   /** The ratio of columns to rows. */
   readonly shape: number;
 }
 
-function Phones({ states, most, shape }: PhonesProps) {
-  const rows = Math.ceil(Math.sqrt(most / shape));
-  const row = Math.ceil(most / rows);
+function Phones({ states, maxPhones, shape }: PhonesProps) {
+  const rows = Math.ceil(Math.sqrt(maxPhones / shape));
+  const row = Math.ceil(maxPhones / rows);
   const cells = states.map((state, index) => ({
     state,
     x: index % row,
@@ -58,7 +58,7 @@ function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }
             </strong>
             <span className="only-read">{`, ${plural(phones, "phone")}${sees === "old" ? " with a stale price" : ""}`}</span>
           </p>
-          <Phones states={Array.from({ length: phones }, () => sees)} most={maxPhones} shape={4} />
+          <Phones states={Array.from({ length: phones }, () => sees)} maxPhones={maxPhones} shape={4} />
         </li>
       ))}
     </ul>
@@ -72,7 +72,7 @@ function Orders({ given, saved, lost, atRisk = 0 }: NonNullable<ClassCustomers["
   );
   return (
     <div className="class-session-crowd-picture" data-orders="">
-      <Phones states={states} most={given} shape={10} />
+      <Phones states={states} maxPhones={given} shape={10} />
     </div>
   );
 }
@@ -92,13 +92,13 @@ export function CustomerSummary({ classSession }: { readonly classSession: Class
   const { orders } = customers;
   const hasStale = customers.shops.some(({ sees }) => sees === "old");
   const shops = hasStale && !isMarked ? customers.shops.map(concealPrice) : customers.shops;
-  const { sentence, below, picture } = summarizeCustomers(customers, isMarked);
+  const { sentence, detail, picture } = summarizeCustomers(customers, isMarked);
   const close = () => services.store.getState().withdrawSearchFromPhones();
   return (
     <section className="class-session-crowd fixed" aria-label="Customers">
       <div className="class-session-crowd-words">
         <p className="bold digits">{sentence}</p>
-        <p className="small quiet">{below}</p>
+        <p className="small quiet">{detail}</p>
       </div>
       {picture === "orders" && orders !== undefined ? <Orders {...orders} /> : <PhonesByClient shops={shops} />}
       <div className="class-session-crowd-steps">

@@ -39,12 +39,12 @@ function Shape({ action }: { readonly action: number | null }) {
 function createAxis(marks: readonly ExerciseMark[], measure: number, ticks: number) {
   const maxValue = Math.max(ticks, ...marks.map(({ values }) => values[measure] ?? 0));
   const scale = scaleLinear([0, maxValue], [0, 100]).nice(ticks);
-  return { place: (value = 0) => `${scale(value)}%`, ticks: scale.ticks(ticks).filter(Number.isInteger) };
+  return { positionOf: (value = 0) => `${scale(value)}%`, ticks: scale.ticks(ticks).filter(Number.isInteger) };
 }
 
-function Legend({ turn: exercise, marks }: { readonly turn: ClassExercise; readonly marks: readonly ExerciseMark[] }) {
+function Legend({ exercise, marks }: { readonly exercise: ClassExercise; readonly marks: readonly ExerciseMark[] }) {
   const actions = [
-    ...exercise.placed.actions.map(({ say }, action) => ({ say, action })),
+    ...exercise.scheduled.actions.map(({ say }, action) => ({ say, action })),
     { say: "No action", action: null },
   ];
   return (
@@ -62,10 +62,10 @@ function Legend({ turn: exercise, marks }: { readonly turn: ClassExercise; reado
   );
 }
 
-function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
+function Chart({ exercise }: { readonly exercise: ClassExercise }) {
   const services = useServices();
   const [selectedKey, setSelectedKey] = useState<string>();
-  const { placed } = exercise;
+  const { scheduled } = exercise;
   const marks = groupExerciseResults(exercise);
   const [yAxis, xAxis] = [createAxis(marks, 0, 4), createAxis(marks, 1, 6)];
   const selectedMark = marks.find(({ press }) => getSubmissionKey(press) === selectedKey);
@@ -79,14 +79,14 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
   };
   return (
     <section className="exercise-chart" aria-label="Exercise results">
-      <p className="exercise-up bold">↑ {placed.measures[0]?.label}</p>
+      <p className="exercise-up bold">↑ {scheduled.measures[0]?.label}</p>
       <div className="exercise-field">
         <div className="quiet digits" aria-hidden="true">
           {yAxis.ticks.map((tick) => (
-            <span key={tick} className="exercise-level" style={{ bottom: yAxis.place(tick) }} data-tick={tick} />
+            <span key={tick} className="exercise-level" style={{ bottom: yAxis.positionOf(tick) }} data-tick={tick} />
           ))}
           {xAxis.ticks.map((tick) => (
-            <span key={tick} className="exercise-tick" style={{ left: xAxis.place(tick) }} data-tick={tick} />
+            <span key={tick} className="exercise-tick" style={{ left: xAxis.positionOf(tick) }} data-tick={tick} />
           ))}
         </div>
         {marks.map((mark, index) => {
@@ -100,13 +100,13 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
               type="button"
               className="exercise-mark"
               style={{
-                bottom: yAxis.place(values[0]),
-                left: `calc(${xAxis.place(values[1])} + ${offset} * var(--unit))`,
+                bottom: yAxis.positionOf(values[0]),
+                left: `calc(${xAxis.positionOf(values[1])} + ${offset} * var(--unit))`,
                 fontSize: `${getMarkScale(runs)}em`,
                 zIndex: MAX_SCALED_RUNS - Math.min(runs, MAX_SCALED_RUNS),
               }}
               tabIndex={mark === (selectedMark ?? marks[0]) ? 0 : -1}
-              aria-label={`${describeExerciseMark(placed, mark)} Play this run.`}
+              aria-label={`${describeExerciseMark(scheduled, mark)} Play this run.`}
               onFocus={() => setSelectedKey(getSubmissionKey(press))}
               onPointerEnter={() => setSelectedKey(getSubmissionKey(press))}
               onKeyDown={createKeyHandler(index)}
@@ -117,13 +117,13 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
           );
         })}
       </div>
-      <p className="exercise-across bold">{placed.measures[1]?.label} →</p>
+      <p className="exercise-across bold">{scheduled.measures[1]?.label} →</p>
       <div className="exercise-side">
-        <Legend turn={exercise} marks={marks} />
+        <Legend exercise={exercise} marks={marks} />
         <p className="exercise-caption quiet" aria-hidden="true">
           {selectedMark === undefined
             ? "Select a mark to replay it. Larger marks represent more runs."
-            : describeExerciseMark(placed, selectedMark)}
+            : describeExerciseMark(scheduled, selectedMark)}
         </p>
       </div>
     </section>
@@ -136,5 +136,5 @@ export function ExerciseChart() {
     return projected?.isRevealed === true ? projected : undefined;
   });
   const stage = document.querySelector(".app-stage");
-  return exercise === undefined || stage === null ? null : createPortal(<Chart turn={exercise} />, stage);
+  return exercise === undefined || stage === null ? null : createPortal(<Chart exercise={exercise} />, stage);
 }

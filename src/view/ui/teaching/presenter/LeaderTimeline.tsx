@@ -1,7 +1,7 @@
 /** A thin timeline of recent leaders and write outages. It ends at the playhead, so that it cannot give away an answer. */
 
 import { useMemo } from "react";
-import { earlier, type Micros, toSeconds } from "../../../../base/units.ts";
+import { type Micros, minTime, toSeconds } from "../../../../base/units.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { GREY_HUE, stableTermHues } from "../../drawing/figures/termHues.ts";
@@ -30,7 +30,9 @@ export function layoutTermSegments(leaderships: readonly Leadership[], now: Micr
     const [left, right] = [Math.max(begin, toSeconds(from)), hasEnded ? toSeconds(to) : end];
     if (right <= left) return [];
     const label = `${shownName(replicaId)} ${hasEnded ? "led" : "leads"} term ${term}`;
-    return [{ term, from, label, leads: !hasEnded, left: percentOf(left), width: percentOf(right) - percentOf(left) }];
+    return [
+      { term, from, label, isLeading: !hasEnded, left: percentOf(left), width: percentOf(right) - percentOf(left) },
+    ];
   });
 }
 
@@ -41,7 +43,7 @@ const MIN_OVERLAP_PERCENT = 2;
 
 function areConcurrent(a: TermSegment, b: TermSegment): boolean {
   const right = Math.min(a.left + a.width, b.left + b.width);
-  return a !== b && ((a.leads && b.leads) || right - Math.max(a.left, b.left) >= MIN_OVERLAP_PERCENT);
+  return a !== b && ((a.isLeading && b.isLeading) || right - Math.max(a.left, b.left) >= MIN_OVERLAP_PERCENT);
 }
 
 /** Adds each segment's top and height in percent. Concurrent leaders share the height. */
@@ -84,7 +86,7 @@ export function layoutOutageSegments(bars: readonly OutageBar[], now: Micros) {
   const begin = Math.max(0, end - WINDOW_SECONDS);
   const percentOf = (at: Micros) => (100 * Math.max(0, toSeconds(at) - begin)) / (end - begin);
   return bars.flatMap((bar) => {
-    const to = earlier(bar.to ?? now, now);
+    const to = minTime(bar.to ?? now, now);
     const [left, right] = [percentOf(bar.from), percentOf(to)];
     return right > left
       ? { from: bar.from, left, width: right - left, labels: listOutageLabels({ ...bar, to }, now) }

@@ -20,12 +20,12 @@ function useWallClock(): number {
   return now;
 }
 
-/** Shows the time elapsed since the epoch timestamp `since`. */
-export function ElapsedTime({ since, name }: { readonly since: number; readonly name: string }) {
+/** Shows the time elapsed since the epoch timestamp `startedAt`. */
+export function ElapsedTime({ startedAt, name }: { readonly startedAt: number; readonly name: string }) {
   const now = useWallClock();
   return (
     <span role="timer" aria-label={name}>
-      {formatMinutes(now - since)}
+      {formatMinutes(now - startedAt)}
     </span>
   );
 }
@@ -74,7 +74,7 @@ export function LectureClock({ lecture }: { readonly lecture: LectureView }) {
   return (
     <header className="gap-4 line wrap baseline whole-row">
       <p className="lecturer-clock bold">
-        <ElapsedTime since={began} name={name} />
+        <ElapsedTime startedAt={began} name={name} />
       </p>
       {plan === null ? null : (
         <>

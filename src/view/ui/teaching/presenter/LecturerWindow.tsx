@@ -28,31 +28,31 @@ import "./lecturer.css";
 /** The projector window's last message, and whether that window is still open. */
 interface ProjectorState {
   readonly lecture: LectureView | undefined;
-  readonly isThere: boolean;
+  readonly isConnected: boolean;
 }
 
 function useProjectorChannel(id: LectureId): readonly [ProjectorState, (request: LecturerWindowMessage) => void] {
-  const [projector, setProjector] = useState<ProjectorState>({ lecture: undefined, isThere: false });
+  const [projector, setProjector] = useState<ProjectorState>({ lecture: undefined, isConnected: false });
   const line = useRef<WindowChannel<LecturerWindowMessage>>(undefined);
   useEffect(() => {
     const channel = connectToProjectorWindow(id, (message) =>
       setProjector(({ lecture }) =>
-        message.kind === "shows" ? { lecture: message.lecture, isThere: true } : { lecture, isThere: false },
+        message.kind === "shows" ? { lecture: message.lecture, isConnected: true } : { lecture, isConnected: false },
       ),
     );
     line.current = channel;
-    channel.say({ kind: "hello" });
+    channel.send({ kind: "hello" });
     return () => channel.close();
   }, [id]);
-  return [projector, (request) => line.current?.say(request)];
+  return [projector, (request) => line.current?.send(request)];
 }
 
 interface SideProps {
   readonly lecture: LectureView;
-  readonly say: (request: LecturerWindowMessage) => void;
+  readonly send: (request: LecturerWindowMessage) => void;
 }
 
-function ProjectorColumn({ lecture, say }: SideProps) {
+function ProjectorColumn({ lecture, send }: SideProps) {
   const {
     title,
     more,
@@ -66,7 +66,7 @@ function ProjectorColumn({ lecture, say }: SideProps) {
     isVoting,
     advice,
   } = lecture;
-  const press = (button: PresenterButton) => () => say({ kind: "press", press: button });
+  const press = (button: PresenterButton) => () => send({ kind: "press", press: button });
   return (
     <section className="column gap-4" aria-labelledby="lecturer-class">
       <div className="apart quiet line gap-0">
@@ -85,14 +85,14 @@ function ProjectorColumn({ lecture, say }: SideProps) {
         {lecture.numbers === "" ? null : <p className="pad-y-2">{lecture.numbers}</p>}
         {talkingSince === null ? null : (
           <p>
-            Discussion time <ElapsedTime since={talkingSince} name="Discussion time" />
+            Discussion time <ElapsedTime startedAt={talkingSince} name="Discussion time" />
           </p>
         )}
       </div>
       <ExerciseActions actions={lecture.actions} />
       <VoteCountList
         lecture={lecture}
-        onCount={(optionIndex, count) => say({ kind: "count", question, place: optionIndex, hands: count ?? null })}
+        onCount={(optionIndex, count) => send({ kind: "count", question, place: optionIndex, hands: count ?? null })}
       />
       {isVoting && (classSession !== null || advice !== "") ? (
         <p className="lecturer-advice">
@@ -111,7 +111,7 @@ function ProjectorColumn({ lecture, say }: SideProps) {
         <Button className="inverts" aria-pressed={isBlack} onClick={press("black")}>
           Black screen
         </Button>
-        <Button disabled={otherVote === ""} onClick={() => say({ kind: "voteAgain", question })}>
+        <Button disabled={otherVote === ""} onClick={() => send({ kind: "voteAgain", question })}>
           {otherVote === "" ? "Vote again" : otherVote}
         </Button>
       </div>
@@ -131,7 +131,7 @@ function Part({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-function Phones({ classSession, say }: { readonly classSession: ClassSessionView } & Pick<SideProps, "say">) {
+function Phones({ classSession, send }: { readonly classSession: ClassSessionView } & Pick<SideProps, "send">) {
   return (
     <Part title="Phones">
       <p className={classSession.trouble === "" ? undefined : "warning"}>
@@ -139,14 +139,14 @@ function Phones({ classSession, say }: { readonly classSession: ClassSessionView
       </p>
       {classSession.customers === "" ? null : <p className="bold">{classSession.customers}</p>}
       <div className="lecturer-actions rows halves gap-3 pad-y-2">
-        <Button onClick={() => say({ kind: "press", press: "code" })}>
+        <Button onClick={() => send({ kind: "press", press: "code" })}>
           {classSession.showsCode ? "Hide the join code" : "Show the join code"}
         </Button>
-        <Button onClick={() => say({ kind: "press", press: "door" })}>
+        <Button onClick={() => send({ kind: "press", press: "door" })}>
           {classSession.isDoorOpen ? "Lock the session" : "Unlock the session"}
         </Button>
         {classSession.tell === "" ? null : (
-          <Button className="whole-row" onClick={() => say({ kind: "press", press: "tell" })}>
+          <Button className="whole-row" onClick={() => send({ kind: "press", press: "tell" })}>
             {classSession.tell}
           </Button>
         )}
@@ -155,7 +155,7 @@ function Phones({ classSession, say }: { readonly classSession: ClassSessionView
   );
 }
 
-function NotesColumn({ lecture, say }: SideProps) {
+function NotesColumn({ lecture, send }: SideProps) {
   const { answer, notes, coming, room: classSession } = lecture;
   return (
     <div className="column gap-4 large">
@@ -172,7 +172,7 @@ function NotesColumn({ lecture, say }: SideProps) {
           <p>{coming}</p>
         </Part>
       )}
-      {classSession === null ? null : <Phones classSession={classSession} say={say} />}
+      {classSession === null ? null : <Phones classSession={classSession} send={send} />}
     </div>
   );
 }
@@ -193,7 +193,7 @@ function PresentationClosed({ id, lesson }: { readonly id: LectureId; readonly l
 }
 
 function ConnectedWindow({ id }: { readonly id: LectureId }) {
-  const [{ lecture, isThere }, send] = useProjectorChannel(id);
+  const [{ lecture, isConnected }, send] = useProjectorChannel(id);
   const isBlack = useEffectEvent(() => lecture?.isBlack === true);
   const onPress = useEffectEvent((press: PresenterButton) => send({ kind: "press", press }));
   const onKey = useEffectEvent((key: string) => {
@@ -204,26 +204,26 @@ function ConnectedWindow({ id }: { readonly id: LectureId }) {
   return (
     <main className="lecturer rows medium breaks tall scrolls">
       <h1 className="only-read">The lecturer’s window</h1>
-      {isThere ? null : <PresentationClosed id={id} lesson={lecture?.lesson ?? ""} />}
-      {lecture === undefined || !isThere ? null : (
+      {isConnected ? null : <PresentationClosed id={id} lesson={lecture?.lesson ?? ""} />}
+      {lecture === undefined || !isConnected ? null : (
         <>
           <LectureClock lecture={lecture} />
-          <ProjectorColumn lecture={lecture} say={send} />
-          <NotesColumn lecture={lecture} say={send} />
+          <ProjectorColumn lecture={lecture} send={send} />
+          <NotesColumn lecture={lecture} send={send} />
         </>
       )}
     </main>
   );
 }
 
-/** `asked` is the lecture id from the URL. The window follows the system theme. */
-function LecturerWindow({ asked }: { readonly asked: string }) {
+/** `lectureId` is the lecture id from the URL. The window follows the system theme. */
+function LecturerWindow({ lectureId }: { readonly lectureId: string }) {
   const theme = resolveTheme("system", useMediaQuery("(prefers-color-scheme: dark)"));
   useEffect(() => {
     document.documentElement.dataset.theme = theme;
     document.title = "Lecturer’s window · Replicascope";
   }, [theme]);
-  if (isLectureId(asked)) return <ConnectedWindow id={asked} />;
+  if (isLectureId(lectureId)) return <ConnectedWindow id={lectureId} />;
   return (
     <main className="lecturer rows medium breaks tall scrolls">
       <p role="status">This URL does not belong to a lecture. Open the lecturer’s window from the presentation.</p>
@@ -233,5 +233,5 @@ function LecturerWindow({ asked }: { readonly asked: string }) {
 
 /** Renders the lecturer's window into `container`. `lectureId` comes from the URL. */
 export function mountLecturerWindow(container: HTMLElement, lectureId: string): void {
-  createRoot(container).render(<LecturerWindow asked={lectureId} />);
+  createRoot(container).render(<LecturerWindow lectureId={lectureId} />);
 }

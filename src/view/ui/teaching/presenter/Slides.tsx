@@ -44,7 +44,7 @@ function LessonControls({ lecture }: { readonly lecture: LectureView }) {
     <div className="present-steps rows fixed to-middle">
       {talkingSince === null ? null : (
         <p className="medium bold">
-          <ElapsedTime since={talkingSince} name="Discussion time" />
+          <ElapsedTime startedAt={talkingSince} name="Discussion time" />
         </p>
       )}
       {next === "" ? null : (

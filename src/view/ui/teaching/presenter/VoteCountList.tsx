@@ -80,7 +80,7 @@ function computeBarScales(options: readonly LectureOption[], isVoting: boolean, 
 interface RowProps {
   readonly option: LectureOption;
   readonly lecture: LectureView;
-  readonly full: BarScales;
+  readonly scales: BarScales;
   readonly hasCounts: boolean;
   /** True if phones also vote, so that the total can exceed the hands entered. */
   readonly hasPhones: boolean;
@@ -88,13 +88,13 @@ interface RowProps {
 }
 
 /** A bar for the raised hands, or two after a second vote. While the class votes, pointers can drag it. */
-function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, full, hasPhones, onHands }: RowProps) {
-  const votes = [{ vote: "first", hands: first ?? 0, all: full.first }];
-  if (hasSecond) votes.push({ vote: "second", hands: second ?? 0, all: full.second });
+function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, scales, hasPhones, onHands }: RowProps) {
+  const votes = [{ vote: "first", hands: first ?? 0, total: scales.first }];
+  if (hasSecond) votes.push({ vote: "second", hands: second ?? 0, total: scales.second });
   return (
     <span className="votes-bar rows gap-0 relative">
-      {votes.map(({ vote, hands, all }) => (
-        <span key={vote} className="votes-fill" style={{ width: `${(100 * hands) / all}%` }} />
+      {votes.map(({ vote, hands, total }) => (
+        <span key={vote} className="votes-fill" style={{ width: `${(100 * hands) / total}%` }} />
       ))}
       {isVoting && !hasPhones ? (
         // The slider is only for pointers. With the keyboard and with screen readers, users use the field beside it.
@@ -104,7 +104,7 @@ function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, full
           tabIndex={-1}
           aria-hidden="true"
           min={0}
-          max={full.first}
+          max={scales.first}
           value={votes.at(-1)?.hands ?? 0}
           onChange={({ target }) => onHands(target.valueAsNumber)}
         />
@@ -137,7 +137,7 @@ function Row(row: RowProps) {
         {curve === "" ? null : (
           <span className="votes-curve relative wide" aria-hidden="true">
             <span className="votes-top small quiet">{curveTop}</span>
-            <CurvePlot drawn={curve} truth={truth} />
+            <CurvePlot guess={curve} truth={truth} />
           </span>
         )}
         <span className={curve === "" ? undefined : "only-read"}>{say}</span>
@@ -188,7 +188,7 @@ export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountL
           key={`${question} ${option.digit}`}
           option={option}
           lecture={lecture}
-          full={scales}
+          scales={scales}
           hasCounts={hasCounts}
           hasPhones={hasPhones}
           onHands={(count) => onCount(index, count)}

@@ -34,7 +34,7 @@ export interface ClassExercise extends ExerciseResponses {
   readonly id: string;
   readonly task: string;
   readonly progress: LessonProgress;
-  readonly placed: ScheduledExercise;
+  readonly scheduled: ScheduledExercise;
 }
 
 function findExercise(
@@ -49,7 +49,13 @@ function findExercise(
   feedText(hash, JSON.stringify([lecture.id, scenario.name, progress.sceneIndex, from, exercise]));
   const id = hashText(hash);
   const responses = lecture.exercises?.[id] ?? NO_RESPONSES;
-  return { ...responses, id, task: exercise.task, progress, placed: scheduleExercise(scenario.inputs, exercise, from) };
+  return {
+    ...responses,
+    id,
+    task: exercise.task,
+    progress,
+    scheduled: scheduleExercise(scenario.inputs, exercise, from),
+  };
 }
 
 /** Returns the current scene's exercise, if it has one. */
@@ -77,8 +83,8 @@ export function getSubmissionKey({ action, step }: ExercisePress): string {
   return action === null ? "none" : `${action} ${step}`;
 }
 
-export function getSampleSubmissions({ placed }: ClassExercise): readonly ExercisePress[] {
-  return samplePresses(placed, SAMPLES_PER_ACTION);
+export function getSampleSubmissions({ scheduled }: ClassExercise): readonly ExercisePress[] {
+  return samplePresses(scheduled, SAMPLES_PER_ACTION);
 }
 
 /** Returns the phones' submissions, or sample submissions if there are none. */
@@ -122,11 +128,11 @@ export function reopenUpcomingExercise(store: ViewStore): void {
 /** Plays one submission on the stage, as a side run that returns to the chart. */
 export async function playSubmission(
   services: AppServices,
-  { placed, progress }: ClassExercise,
+  { scheduled, progress }: ClassExercise,
   press: ExercisePress,
 ): Promise<void> {
   await notifyOnError(services, () => {
-    const run = buildPressReplay(placed, press, progress.lesson.until);
+    const run = buildPressReplay(scheduled, press, progress.lesson.until);
     return playSideRun(services, run, run.at);
   });
 }

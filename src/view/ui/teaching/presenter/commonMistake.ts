@@ -8,9 +8,9 @@ import { buildVoteOptions } from "./voteOptions.ts";
 
 interface Mistake {
   /** The answer as text. A curve is named by its number. */
-  readonly say: string;
+  readonly label: string;
   /** Its votes in the last round, or undefined if no votes were counted. */
-  readonly hands: number | undefined;
+  readonly votes: number | undefined;
   readonly reason: GuessReason;
 }
 
@@ -33,14 +33,14 @@ export function findCommonMistake(state: ViewState): Mistake | undefined {
   const reason = commonest && explainWrongGuess(question, truth, commonest.guess);
   if (commonest === undefined || reason === undefined) return undefined;
   return {
-    say: commonest.curve === "" ? `“${commonest.say}”` : `curve ${commonest.digit}`,
-    hands: commonest.hands,
+    label: commonest.curve === "" ? `“${commonest.say}”` : `curve ${commonest.digit}`,
+    votes: commonest.hands,
     reason,
   };
 }
 
 /** Whether the step that explains the mistake to the class is next or on screen. Without votes there is no such step. */
 export function getMistakeStep(state: ViewState): "next" | "shown" | undefined {
-  if (findCommonMistake(state)?.hands === undefined) return undefined;
+  if (findCommonMistake(state)?.votes === undefined) return undefined;
   return selectVotes(state).isExplained === true ? "shown" : "next";
 }

@@ -16,14 +16,14 @@ function meanOutcome(exercise: ClassExercise, action: number | null, measure: nu
 
 /** Returns one line per action with its mean outcome, followed by a line for doing nothing. */
 export function listActionOutcomes(exercise: ClassExercise): string[] {
-  const { actions, measures } = exercise.placed;
+  const { actions, measures } = exercise.scheduled;
   const describe = (name: string, action: number | null): string =>
     `${name}: ${measures.map(({ label }, index) => `${meanOutcome(exercise, action, index)} ${label}`).join(", ")}`;
   return [...actions.map(({ say }, action) => describe(say, action)), describe("No action", null)];
 }
 
 function describeGainAndCost(exercise: ClassExercise, action: number): string | undefined {
-  const effects = exercise.placed.measures.map(({ of, label }, index) => {
+  const effects = exercise.scheduled.measures.map(({ of, label }, index) => {
     const change = meanOutcome(exercise, action, index) - meanOutcome(exercise, null, index);
     return { benefit: HIGHER_IS_BETTER.has(of) ? change : -change, text: `${change < 0 ? "fewer" : "more"} ${label}` };
   });
@@ -33,7 +33,7 @@ function describeGainAndCost(exercise: ClassExercise, action: number): string | 
 
 /** Returns undefined unless an action improves one measure at the expense of the other. */
 export function describeTradeOff(exercise: ClassExercise): string | undefined {
-  const actions = exercise.placed.actions.map(({ say }, action) => ({
+  const actions = exercise.scheduled.actions.map(({ say }, action) => ({
     say,
     effect: describeGainAndCost(exercise, action),
   }));

@@ -20,16 +20,16 @@ export function groupPhonesByClient(
     const { replicaId, answer } = getClientResults(frame, comparison, clientId);
     const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === clientId).length;
     const products = answer?.products.filter(({ isShown }) => isShown);
-    return { shop: clientId, server: replicaId === undefined ? "" : shownName(replicaId), phones, products };
+    return { clientId, server: replicaId === undefined ? "" : shownName(replicaId), phones, products };
   });
   const visited = clientViews.filter(({ phones }) => phones > 0);
   const allProducts = visited.flatMap(({ products }) => products ?? []);
   const featuredItem = (allProducts.find(hasStalePrice) ?? allProducts[0])?.item;
-  const shops = visited.map(({ shop, server, phones, products }): ClientAudience => {
+  const shops = visited.map(({ clientId, server, phones, products }): ClientAudience => {
     const shownProduct = products?.find(({ item }) => item.id === featuredItem?.id);
     const sees = products === undefined ? "nothing" : products.some(hasStalePrice) ? "old" : "fresh";
     return {
-      name: formatClientName(shop),
+      name: formatClientName(clientId),
       server,
       phones,
       sees,

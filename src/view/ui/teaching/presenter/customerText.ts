@@ -44,7 +44,7 @@ export function summarizeCustomers(
   isMarked: boolean,
 ): {
   readonly sentence: string;
-  readonly below: string;
+  readonly detail: string;
   readonly picture: "shops" | "orders";
 } {
   const [total, staleCount, unservedCount] = [
@@ -54,10 +54,10 @@ export function summarizeCustomers(
   ];
   const ordersText = orders === undefined ? "" : describeOrders(orders);
   const productText = product === "" ? `Searching for “${search}”.` : `Prices shown for “${product}”.`;
-  const onShops = (sentence: string, detail: string) => ({ sentence, below: detail, picture: "shops" }) as const;
+  const onShops = (sentence: string, detail: string) => ({ sentence, detail, picture: "shops" }) as const;
   const onOrders = {
     sentence: ordersText,
-    below: "Each phone’s order is one write in this run.",
+    detail: "Each phone’s order is one write in this run.",
     picture: "orders",
   } as const;
   if (orders !== undefined && orders.lost + (orders.atRisk ?? 0) + (orders.discarded ?? 0) > 0) return onOrders;

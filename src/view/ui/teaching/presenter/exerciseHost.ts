@@ -21,16 +21,16 @@ export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
   const classSession = state.lecture?.classSession;
   if (exercise === undefined || classSession === undefined || classSession.whyVotesOnly !== undefined) return null;
   const { id, task, progress, isRevealed } = exercise;
-  const { inputs, from, pressSteps, steps } = exercise.placed;
+  const { inputs, from, pressSteps, steps } = exercise.scheduled;
   const link = links.get(inputs) ?? createPhoneRunLink(inputs);
   links.set(inputs, link);
   if (link.length > MAX_EXERCISE_LINK_LENGTH) return null;
-  const actions = exercise.placed.actions.map((action) => ({ ...action, actions: [...action.actions] }));
+  const actions = exercise.scheduled.actions.map((action) => ({ ...action, actions: [...action.actions] }));
   const texts = {
     task,
     more: getSceneSentence(progress, progress.sceneIndex),
     actions,
-    measures: [...exercise.placed.measures],
+    measures: [...exercise.scheduled.measures],
   };
   return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...texts };
 }
@@ -51,13 +51,13 @@ export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "m
   const computeDue = async (): Promise<void> => {
     const exercise = isBusy ? undefined : getPhoneExercise(store.getState());
     if (exercise === undefined || stateOf(exercise) === failedAt) return;
-    const { id, placed } = exercise;
+    const { id, scheduled } = exercise;
     const due = listPendingSubmissions(exercise).slice(0, RUNS_PER_BATCH);
     if (due.length === 0) return;
     isBusy = true;
     const outcomes = await notifyOnError(services, () => {
-      const runs = due.map(([, press]) => inputsWithPress(placed, press));
-      return services.measureExercises(runs, toMeasurementPlan(placed));
+      const runs = due.map(([, press]) => inputsWithPress(scheduled, press));
+      return services.measureExercises(runs, toMeasurementPlan(scheduled));
     });
     isBusy = false;
     failedAt = outcomes === undefined ? stateOf(exercise) : "";

@@ -35,7 +35,7 @@ function computedRuns(exercise: ClassExercise): readonly ExerciseMark[] {
     const values = exercise.outcomes[getSubmissionKey(press)];
     return values === undefined ? [] : [{ press, runs: 1, values }];
   });
-  const actionIndexOf = ({ press }: ExerciseMark) => press.action ?? exercise.placed.actions.length;
+  const actionIndexOf = ({ press }: ExerciseMark) => press.action ?? exercise.scheduled.actions.length;
   return runs.toSorted((a, b) => actionIndexOf(a) - actionIndexOf(b) || a.press.step - b.press.step);
 }
 
@@ -65,14 +65,14 @@ function formatRange(values: readonly number[]): string {
 
 /** The summary covers every run, so it reports progress until they are all computed. */
 export function summarizeExercise(exercise: ClassExercise): Pick<LectureView, "title" | "more" | "actions"> {
-  const { placed, presses } = exercise;
+  const { scheduled, presses } = exercise;
   const pending = listPendingSubmissions(exercise).length;
   if (pending > 0) return { title: "Simulating the actions…", more: `${plural(pending, "run")} to go.`, actions: [] };
   const [runs, phones] = [computedRuns(exercise), Object.keys(presses).length];
-  const ranges = placed.measures.map((_, index) => formatRange(valuesAt(runs, index)));
+  const ranges = scheduled.measures.map((_, index) => formatRange(valuesAt(runs, index)));
   const sourceText = phones === 0 ? "sample runs" : `results from ${plural(phones, "phone")}`;
   return {
-    title: describeTradeOff(exercise) ?? describeExerciseOutcome(placed, ranges),
+    title: describeTradeOff(exercise) ?? describeExerciseOutcome(scheduled, ranges),
     more: `The chart shows ${sourceText}. The list averages each action over the same ${SAMPLES_PER_ACTION} start times.`,
     actions: listActionOutcomes(exercise),
   };
@@ -94,10 +94,10 @@ export function withExerciseText(state: ViewState, lecture: LectureView): Lectur
   if (exercise.isRevealed) {
     const { title, more, actions } = summarizeExercise(exercise);
     const hint = "To replay a run, click its mark, or use Tab and the arrow keys. Back reopens the exercise.";
-    const premise = describeEarlierWrites(exercise.placed);
+    const premise = describeEarlierWrites(exercise.scheduled);
     return { ...lecture, premise, title, actions, more: state.notice?.text ?? more, notes: `${notes} ${hint}`.trim() };
   }
-  const actions = exercise.placed.actions.map(({ say }) => say);
+  const actions = exercise.scheduled.actions.map(({ say }) => say);
   const more = state.notice?.text ?? "Choose one action, and when to take it.";
   const waits = {
     ...lecture,

@@ -82,7 +82,7 @@ function describeUpcoming(progress: LessonProgress, nextLesson: string | undefin
   const { lesson, sceneIndex, step } = progress;
   const next = step === "over" ? undefined : lesson.scenes[sceneIndex + 1];
   if (next !== undefined) return `${getSceneSentence(progress, sceneIndex + 1)} ${next.ask?.words ?? ""}`.trim();
-  if (step !== "over") return `Takeaway: ${lesson.facts.takeHome}`;
+  if (step !== "over") return `Takeaway: ${lesson.metadata.takeHome}`;
   return nextLesson === undefined ? "This was the last lesson." : getBuiltInLessonFacts(nextLesson).question;
 }
 
@@ -105,7 +105,7 @@ function buildRunView(state: ViewState) {
   const { sentence, reason } = state.shownStory ?? selectShardedStory(state) ?? selectStory(state);
   const text = isTried ? describeSandbox(state) : { title: sentence, more: reason };
   // A notice about branches and undo is of no use to a class, and would hide the story's reason.
-  const notice = state.notice?.offers === "undo" ? undefined : state.notice;
+  const notice = state.notice?.action === "undo" ? undefined : state.notice;
   return {
     ...EMPTY_LESSON_FIELDS,
     title: text.title,
@@ -123,7 +123,7 @@ function buildLoadingView(state: ViewState) {
     title: isReplayLoading(state) ? REPLAY_LOADING_TEXT : `Opening “${loadingScenario?.title}”…`,
     more: "",
     notes: "Next will work once the lesson has loaded.",
-    coming: loadingScenario?.lesson?.facts.question ?? "",
+    coming: loadingScenario?.lesson?.metadata.question ?? "",
   };
 }
 
@@ -137,11 +137,11 @@ function buildMistakeView(state: ViewState, { step }: LessonProgress) {
   const mistake = step === "answered" ? findCommonMistake(state) : undefined;
   const blank = { refutation: "", trial: "", note: "", upcoming: "" };
   if (mistake === undefined) return blank;
-  const { say, hands, reason } = mistake;
+  const { label, votes, reason } = mistake;
   const explanation = `${reason.fact} ${reason.cost}`.trim();
   const trial = reason.trial === undefined ? "" : reason.trial.say || "try that answer";
-  if (hands === undefined) return { ...blank, trial, note: `If students say ${say}: ${explanation}` };
-  const text = `${hands} said ${say}. ${explanation}`;
+  if (votes === undefined) return { ...blank, trial, note: `If students say ${label}: ${explanation}` };
+  const text = `${votes} said ${label}. ${explanation}`;
   return getMistakeStep(state) === "shown"
     ? { ...blank, trial, refutation: text }
     : { ...blank, trial, upcoming: text };
@@ -166,7 +166,7 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
     ...mistake,
     premise: sentence === text.title ? "" : sentence,
     title: text.title,
-    more: state.notice?.text ?? (status || (step === "asking" ? invitation : text.more)),
+    more: state.notice?.text ?? (status || (step === "asking" ? invitation : text.detail)),
     place: step === "over" ? "The end" : `Scene ${sceneIndex + 1} of ${lesson.scenes.length}`,
     options,
     advice: step === "asking" ? adviseLecturer(state, progress) : "",
@@ -183,9 +183,9 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
 }
 
 /** Gives the lecturer the current what-if question and its shortcuts. */
-function describeWhatIfKeys({ question, chosen, marked }: WhatIfState): string {
+function describeWhatIfKeys({ question, chosen, activeIndex }: WhatIfState): string {
   const keyHint = question.numbers.length > 1 ? " Press N to select the other number." : "";
-  return `${formatWhatIfQuestion(question, chosen)} Press < or > to change “${question.numbers[marked]?.label}”.${keyHint}`;
+  return `${formatWhatIfQuestion(question, chosen)} Press < or > to change “${question.numbers[activeIndex]?.label}”.${keyHint}`;
 }
 
 /** Returns undefined if no lecture has been started. */

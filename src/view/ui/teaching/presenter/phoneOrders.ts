@@ -13,7 +13,7 @@ export function takeDueOrders(pending: Map<number, number>, frame: Frame, progre
   const { config, clients } = frame;
   const executed = progress.inputs.commands.slice(0, progress.commands);
   const submittedOrders = findPhoneOrders(executed);
-  const openByClient = new Map(clients.map((client) => [client.clientId, client.open]));
+  const openByClient = new Map(clients.map((client) => [client.clientId, client.openRequestCount]));
   // In a paused run, the clients' counts do not yet include commands issued at the current time.
   for (const { at, command } of executed) {
     if (at < frame.virtualNow || (command.kind !== "write" && command.kind !== "search")) continue;
@@ -39,11 +39,11 @@ export async function submitPhoneOrders(
   pending: Map<number, number>,
   frame: Frame,
 ): Promise<void> {
-  const progress = await session.ask("progress");
+  const progress = await session.query("progress");
   const outcomes = await Promise.all(takeDueOrders(pending, frame, progress).map((order) => session.command(order)));
-  const first = outcomes.find((outcome) => outcome.taken);
+  const first = outcomes.find((outcome) => outcome.isAccepted);
   if (first === undefined) return;
   const { inputs: before } = progress;
-  const undoStep = { before, at: first.at, end: frame.travelled.end, name: "Orders from phones", rate: undefined };
+  const undoStep = { before, at: first.at, end: frame.extent.end, name: "Orders from phones", rate: undefined };
   store.getState().recordChange(undoStep);
 }

@@ -35,7 +35,7 @@ function getSceneShop(lessonName: string | undefined, progress: LessonProgress):
 
 /** Returns undefined if the phones should not show the shop. */
 export function getPhoneShop(state: ViewState): PhoneShop | undefined {
-  const { lecture, config, scenario, virtualNow, travelled } = state;
+  const { lecture, config, scenario, virtualNow, extent } = state;
   const classSession = lecture?.classSession;
   if (classSession === undefined || classSession.whyVotesOnly !== undefined || isLessonLoading(state)) return undefined;
   if (config === undefined || !hasProductClients(config.workload)) return undefined;
@@ -46,7 +46,7 @@ export function getPhoneShop(state: ViewState): PhoneShop | undefined {
     return {
       key: MANUAL_SHOP_KEY,
       search: phoneSearchFor(classSession.sentSearch),
-      takesOrders: virtualNow >= travelled.end,
+      takesOrders: virtualNow >= extent.end,
     };
   }
   const suspended = isExploringLesson(state) ? scenario?.suspendedLesson?.progress : undefined;

@@ -45,8 +45,8 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
   const { session, store, frames } = services;
   const queue = seekQueues.get(session) ?? new SerialQueue();
   seekQueues.set(session, queue);
-  const placeNow = () => `${frames.latest?.virtualNow} ${frames.latest?.travelled.fact}`;
-  void queue.take(async () => {
+  const placeNow = () => `${frames.latest?.virtualNow} ${frames.latest?.extent.lastSequence}`;
+  void queue.enqueue(async () => {
     if (seekQueues.get(session) !== queue || !store.getState().isPresenting) return;
     const before = placeNow();
     if (store.getState().layout.sidePanel === "write")

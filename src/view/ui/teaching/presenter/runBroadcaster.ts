@@ -75,21 +75,21 @@ export class RunBroadcaster {
     const frame = frames.latest;
     // A manually opened shop does not reappear after a lesson.
     if (selectLessonProgress(store.getState()) !== undefined) store.getState().withdrawSearchFromPhones();
-    if (frame === undefined || frame.opening !== undefined || frame.preview !== undefined) return;
+    if (frame === undefined || frame.loadProgress !== undefined || frame.preview !== undefined) return;
     await this.#submitOrders(frame);
-    const { runId, virtualNow, runHash, playing } = frame;
+    const { runId, virtualNow, runHash, isPlaying } = frame;
     const markedShopId = store.getState().lecture?.classSession?.markedShopId;
-    const facts = [runId, virtualNow, runHash, playing, getPhoneShop(store.getState()), markedShopId, this.#numbers];
+    const facts = [runId, virtualNow, runHash, isPlaying, getPhoneShop(store.getState()), markedShopId, this.#numbers];
     if (JSON.stringify(facts) === this.#lastStateKey) return;
     this.#lastStateKey = JSON.stringify(facts);
-    const progress = await session.ask("progress");
+    const progress = await session.query("progress");
     const reason = whyPhonesCannotFollow(progress.inputs.config, progress.events);
     if (reason !== undefined) return this.#fallBackToVoting(reason);
     const link = this.#linkTo(progress.inputs);
     if (link.length > MAX_FOLLOWED_LINK_LENGTH) return this.#fallBackToVoting("this run’s link is too long");
     store.getState().phonesFollowRun();
     const shop = getPhoneShop(store.getState());
-    this.#sendIfOpen({ kind: "run", run: { link, mark: toCommitMark(progress, playing) } });
+    this.#sendIfOpen({ kind: "run", run: { link, mark: toCommitMark(progress, isPlaying) } });
     const offer = shop && { search: shop.search, takesOrders: shop.takesOrders, isTold: markedShopId === shop.key };
     this.#sendIfOpen({ kind: "shop", shop: offer ?? null });
     const customers = shop && (await this.#computeCustomers(shop, frame, progress));
@@ -117,7 +117,7 @@ export class RunBroadcaster {
     const { dataset, embedding } = frame.config.workload;
     const query = embedQuery(dataset, search, embedding);
     if (!query.ok) throw new Error(query.message);
-    const comparison = await this.#services.session.ask("search", query.vector, PHONE_SEARCH_RESULT_COUNT);
+    const comparison = await this.#services.session.query("search", query.vector, PHONE_SEARCH_RESULT_COUNT);
     const orders = countOrderOutcomes(progress);
     const isAboutOrders = orders.given > 0 || (takesOrders && key !== MANUAL_SHOP_KEY);
     return {

@@ -15,9 +15,9 @@ function selectTimedProgress(state: ViewState): LessonProgress | undefined {
 
 /** A user's lesson file may state its own minutes in a lecture. */
 function scheduleFromFile({ name, title, lesson }: LoadedScenario): readonly ScheduledLesson[] {
-  if (lesson?.facts.lecture === undefined) return [];
-  const { low, high } = lesson.facts.lecture;
-  return [{ name, title, number: lesson.facts.chapter, startMinute: low, endMinute: high }];
+  if (lesson?.metadata.lecture === undefined) return [];
+  const { low, high } = lesson.metadata.lecture;
+  return [{ name, title, number: lesson.metadata.chapter, startMinute: low, endMinute: high }];
 }
 
 interface Timetable {
@@ -69,7 +69,7 @@ export function getLectureTiming(
     timetable === undefined ||
     timetable.current.startMinute < timetableStart.minute
   ) {
-    const { minutes } = progress.lesson.facts;
+    const { minutes } = progress.lesson.metadata;
     return {
       began: timedLesson?.began ?? began,
       plan: { scene: endOfScene(progress, minutes), whole: minutes, chapters: [] },

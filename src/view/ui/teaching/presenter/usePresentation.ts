@@ -120,7 +120,7 @@ function useLecturerChannel(lecture: LectureView | undefined): void {
   const services = useServices();
   const id = useView(({ lecture }) => lecture?.id);
   const line = useRef<WindowChannel<ProjectorMessage>>(undefined);
-  const sendLecture = useEffectEvent(() => lecture && line.current?.say({ kind: "shows", lecture }));
+  const sendLecture = useEffectEvent(() => lecture && line.current?.send({ kind: "shows", lecture }));
   const hear = useEffectEvent((request: LecturerWindowMessage) =>
     request.kind === "hello" ? sendLecture() : handleLecturerRequest(services, request, lecture?.question ?? ""),
   );
@@ -130,7 +130,7 @@ function useLecturerChannel(lecture: LectureView | undefined): void {
   useEffect(() => {
     if (id === undefined) return undefined;
     const channel = connectToLecturerWindow(id, hear);
-    const leave = () => channel.say({ kind: "closed" });
+    const leave = () => channel.send({ kind: "closed" });
     line.current = channel;
     sendLecture();
     window.addEventListener("pagehide", leave);

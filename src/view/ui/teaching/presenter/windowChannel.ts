@@ -122,7 +122,7 @@ export type LecturerWindowMessage = z.infer<typeof lecturerWindowMessageSchema>;
 
 /** One end of the connection between the two windows of a lecture. */
 export interface WindowChannel<Outgoing> {
-  readonly say: (message: Outgoing) => void;
+  readonly send: (message: Outgoing) => void;
   readonly close: () => void;
 }
 
@@ -136,7 +136,7 @@ function openChannel<Incoming, Outgoing>(
     const checkResult = schema.safeParse(data);
     if (checkResult.success) onHeard(checkResult.data);
   });
-  return { say: (message) => channel.postMessage(message), close: () => channel.close() };
+  return { send: (message) => channel.postMessage(message), close: () => channel.close() };
 }
 
 /** Call this in the projector window. */

@@ -5,24 +5,24 @@ import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/lessons/p
 import { useView } from "../../shared/hooks/appContext.ts";
 import { formatGoalMetric, type GoalMetric, getGoalReadingAt } from "./puzzleText.ts";
 
-function GoalRow({ figure, isOver }: { readonly figure: GoalMetric; readonly isOver: boolean }) {
-  const { value, label, wanted, isMet, isLoss, share } = figure;
-  const isMissed = isOver && !isMet;
+function GoalRow({ figure, hasEnded }: { readonly figure: GoalMetric; readonly hasEnded: boolean }) {
+  const { value, label, targetText, isMet, isLoss, progress } = figure;
+  const isMissed = hasEnded && !isMet;
   return (
     <li className="puzzle-figure" data-missed={isMissed ? "" : undefined}>
       <strong className={`puzzle-value bold digits unbroken ${isLoss ? "lost" : "ink"}`}>{value}</strong>{" "}
       <span className="puzzle-label">
         <span className="strong ink block">{label}</span>{" "}
         <span className="quiet">
-          goal: <span className="unbroken">{wanted}</span>
+          goal: <span className="unbroken">{targetText}</span>
         </span>
       </span>
       <span className="puzzle-sign rows centre">
         {isMet ? <Check aria-hidden="true" /> : null}
         {isMissed ? <X aria-hidden="true" /> : null}
-        <span className="only-read">{`, ${isMet ? "met" : "not met"}${isOver ? "" : " so far"}`}</span>
+        <span className="only-read">{`, ${isMet ? "met" : "not met"}${hasEnded ? "" : " so far"}`}</span>
       </span>
-      {share === undefined ? null : <span className="puzzle-meter" style={{ scale: `${share} 1` }} />}
+      {progress === undefined ? null : <span className="puzzle-meter" style={{ scale: `${progress} 1` }} />}
     </li>
   );
 }
@@ -48,7 +48,11 @@ export function GoalMetrics({ puzzle, outcome }: GoalProps) {
       data-solved={hasEnded && outcome?.isSolved ? "" : undefined}
     >
       {puzzle.goal.map((requirement, index) => (
-        <GoalRow key={index} figure={formatGoalMetric(puzzle, requirement, reading?.values[index])} isOver={hasEnded} />
+        <GoalRow
+          key={index}
+          figure={formatGoalMetric(puzzle, requirement, reading?.values[index])}
+          hasEnded={hasEnded}
+        />
       ))}
     </ul>
   );

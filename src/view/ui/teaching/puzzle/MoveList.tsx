@@ -17,16 +17,16 @@ interface MovesProps {
   readonly scenario: LoadedPuzzle;
   readonly moves: readonly PuzzleMove[];
   /** True at the end of the run, where no move can be made. */
-  readonly isOver: boolean;
+  readonly hasEnded: boolean;
 }
 
-export function MoveList({ scenario, moves, isOver }: MovesProps) {
+export function MoveList({ scenario, moves, hasEnded }: MovesProps) {
   const services = useServices();
   const isPresenting = useView((state) => state.isPresenting);
   const hint = isOverloadPuzzle(scenario.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
   const moveHint = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
   const { puzzle } = scenario;
-  const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, index) => index + 1);
+  const numbers = Array.from({ length: Math.max(moves.length, hasEnded ? 0 : puzzle.moves) }, (_, index) => index + 1);
   if (numbers.length === 0) return null;
   return (
     <ol className="puzzle-moves rows gap-1" aria-label="Moves">

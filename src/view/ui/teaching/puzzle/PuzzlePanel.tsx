@@ -21,7 +21,7 @@ import { LinkField } from "../../shared/controls/LinkField.tsx";
 import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
-import { CureButtons } from "../cures/CureButtons.tsx";
+import { RemedyButtons } from "../cures/CureButtons.tsx";
 import { LessonPanel } from "../lessons/LessonPanel.tsx";
 import { PresentButton } from "../lessons/PresentButton.tsx";
 import { useLessonLayout } from "../lessons/sceneView.ts";
@@ -44,8 +44,8 @@ import "./puzzle.css";
 interface AttemptProps {
   readonly scenario: LoadedPuzzle;
   /** The index among the built-in puzzles, or -1 for a custom puzzle. */
-  readonly place: number;
-  readonly tried: PuzzleAttempt;
+  readonly index: number;
+  readonly attempt: PuzzleAttempt;
   readonly stage: PuzzleStage;
 }
 
@@ -63,10 +63,10 @@ function TimeLeft({ scenario: { puzzle } }: AttemptProps) {
   );
 }
 
-function PuzzleHeader({ scenario, place, stage }: AttemptProps) {
+function PuzzleHeader({ scenario, index, stage }: AttemptProps) {
   const services = useServices();
   const isPresenting = useView((state) => state.isPresenting);
-  const name = place < 0 ? "Puzzle" : `Puzzle ${place + 1} of ${puzzleNames.length}`;
+  const name = index < 0 ? "Puzzle" : `Puzzle ${index + 1} of ${puzzleNames.length}`;
   const leave = isPresenting ? "End the presentation" : "Leave the puzzle";
   return (
     <>
@@ -87,12 +87,12 @@ function PuzzleHeader({ scenario, place, stage }: AttemptProps) {
 }
 
 /** The task, or at the end the outcome with its reason. Screen readers announce each change. */
-function TaskOrOutcome({ scenario: { puzzle }, tried, stage }: AttemptProps) {
-  const failureText = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, tried, state) : ""));
+function TaskOrOutcome({ scenario: { puzzle }, attempt, stage }: AttemptProps) {
+  const failureText = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, attempt, state) : ""));
   const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${formatMoveCount(puzzle.friend)}.`;
   const [title, detail] =
     stage === "solved"
-      ? [`Solved in ${formatMoveCount(tried.moves.length)}.`, puzzle.why + friend]
+      ? [`Solved in ${formatMoveCount(attempt.moves.length)}.`, puzzle.why + friend]
       : stage === "missed"
         ? ["Not yet.", failureText]
         : [puzzle.task, puzzle.situation + friend];
@@ -100,15 +100,15 @@ function TaskOrOutcome({ scenario: { puzzle }, tried, stage }: AttemptProps) {
     <div className="rows" role="status">
       <h2 className="lesson-title bold balanced">{title}</h2>
       <p className="puzzle-more quiet">{detail}</p>
-      {stage === "missed" && tried.outcome ? (
-        <p className="only-read">{describeMissedGoals(puzzle, tried.outcome)}</p>
+      {stage === "missed" && attempt.outcome ? (
+        <p className="only-read">{describeMissedGoals(puzzle, attempt.outcome)}</p>
       ) : null}
     </div>
   );
 }
 
 /** The last move, the moves that are left, and whether the run continues, for screen readers. */
-function MoveAnnouncement({ scenario: { puzzle }, tried: { moves }, stage }: AttemptProps) {
+function MoveAnnouncement({ scenario: { puzzle }, attempt: { moves }, stage }: AttemptProps) {
   const { store } = useServices();
   const [last, movesLeft] = [moves.at(-1), puzzle.moves - moves.length];
   const lastMove = last === undefined ? "" : `${describePuzzleMove(last, puzzle, store.getState())}. `;
@@ -123,15 +123,15 @@ function MoveAnnouncement({ scenario: { puzzle }, tried: { moves }, stage }: Att
 /** Returns the label and handler of the main button. */
 function getPrimaryAction(
   services: AppServices,
-  { scenario, place, stage }: AttemptProps,
+  { scenario, index, stage }: AttemptProps,
 ): readonly [say: string, go: () => unknown] {
   const { session, store } = services;
   if (stage === "waiting") return ["Let it run", () => session.play()];
   if (stage === "running" || stage === "judged")
     return ["Skip to the end", () => seekTo(services, scenario.puzzle.until)];
   if (stage === "missed") return ["Try again", () => startLesson(services, scenario)];
-  if (place < 0 || isEmbedded()) return ["Find another way", () => startLesson(services, scenario)];
-  const next = loadBuiltInPuzzle(puzzleNames[place + 1] ?? "");
+  if (index < 0 || isEmbedded()) return ["Find another way", () => startLesson(services, scenario)];
+  const next = loadBuiltInPuzzle(puzzleNames[index + 1] ?? "");
   if (next === undefined) return ["All puzzles", () => store.getState().openDialog({ kind: "lessons" })];
   return ["Next puzzle", () => startLesson(services, next)];
 }
@@ -144,7 +144,7 @@ interface PuzzleControlsProps extends AttemptProps {
 
 function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
   const services = useServices();
-  const { scenario, place, tried, stage } = props;
+  const { scenario, index: place, attempt, stage } = props;
   const { openDialog, openPanel, openView } = services.store.getState();
   const isCluster = useView(({ sharded }) => sharded === undefined);
   const [label, perform] = getPrimaryAction(services, props);
@@ -169,7 +169,7 @@ function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
     ["Find another way", stage === "solved" && place >= 0 && !isEmbedded(), () => startLesson(services, scenario)],
   ];
   // Do not highlight the button until there is a move to try.
-  const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
+  const isMain = stage === "waiting" ? attempt.moves.length > 0 : stage === "solved" || stage === "missed";
   return (
     <div className="puzzle-act row wrap">
       <Button className="large lesson-next" kind={isMain ? "main" : undefined} onClick={advance}>
@@ -180,7 +180,7 @@ function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
       </Button>
       {options.map(([name, isOpen, press], index) =>
         isOpen ? (
-          <LinkButton key={index} isTarget onPress={press}>
+          <LinkButton key={index} isStandalone onPress={press}>
             {name}
           </LinkButton>
         ) : null,
@@ -205,10 +205,10 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }
 
-function FriendLink({ scenario, tried: { moves } }: AttemptProps) {
+function FriendLink({ scenario, attempt: { moves } }: AttemptProps) {
   const address = useMemo(() => getPageUrl() + buildPuzzleLink(scenario, moves.length), [scenario, moves.length]);
   const note = `The link opens the unsolved puzzle and shows that you needed ${formatMoveCount(moves.length)}.`;
-  return <LinkField address={address} label="Link for a friend" note={note} isMain={false} />;
+  return <LinkField address={address} label="Link for a friend" note={note} isPrimary={false} />;
 }
 
 function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
@@ -229,13 +229,13 @@ function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
   useEffect(() => {
     if (!isEmbedded() && document.activeElement?.closest("[role=dialog]") === null) focusNarration();
   }, []);
-  const props = { scenario, place: index, tried: attempt, stage };
+  const props = { scenario, index, attempt, stage };
   const narration = (
     <>
       <TaskOrOutcome {...props} />
       <GoalMetrics puzzle={puzzle} outcome={attempt.outcome} />
       {isOver ? null : <TimeLeft {...props} />}
-      <MoveList scenario={scenario} moves={attempt.moves} isOver={isOver} />
+      <MoveList scenario={scenario} moves={attempt.moves} hasEnded={isOver} />
       {stage === "solved" ? null : (
         <Hint hint={hints === 0 ? undefined : puzzle.hints[(hints - 1) % puzzle.hints.length]} />
       )}
@@ -244,8 +244,8 @@ function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
     </>
   );
   return (
-    <LessonPanel name="Puzzle" place={String(isOver)} head={<PuzzleHeader {...props} />} told={narration}>
-      {isOverloadPuzzle(puzzle) && !isOver && moves < puzzle.moves ? <CureButtons isCompact /> : null}
+    <LessonPanel name="Puzzle" stepKey={String(isOver)} head={<PuzzleHeader {...props} />} narration={narration}>
+      {isOverloadPuzzle(puzzle) && !isOver && moves < puzzle.moves ? <RemedyButtons isCompact /> : null}
       <PuzzleControls {...props} hints={hints} onHint={() => setHints(hints + 1)} />
     </LessonPanel>
   );

@@ -27,7 +27,7 @@ export interface PuzzleAttempt {
  * step.
  */
 function mayDiffer(current: ViewState, previous: ViewState): boolean {
-  const isOtherRun = current.runId !== previous.runId || current.travelled.branch !== previous.travelled.branch;
+  const isOtherRun = current.runId !== previous.runId || current.extent.branch !== previous.extent.branch;
   return isOtherRun || current.undoRuns !== previous.undoRuns || current.search.sent?.at !== previous.search.sent?.at;
 }
 
@@ -41,18 +41,18 @@ export function watchPuzzleAttempts(
   onAttempt: (attempt: PuzzleAttempt) => void,
 ): () => void {
   const { session, store } = services;
-  let judgement: { readonly digest: string; readonly judging: AbortController } | undefined;
+  let judgement: { readonly digest: string; readonly controller: AbortController } | undefined;
   let isCancelled = false;
   const isOpen = () => !isCancelled && store.getState().scenario?.puzzle === puzzle;
   const judgeIfChanged = async () => {
     if (!isOpen()) return;
     // Set the limit every time, because a newly opened run has none, even after undo.
-    const [, { inputs }] = await Promise.all([session.hold(puzzle.until), session.inputs()]);
+    const [, { inputs }] = await Promise.all([session.holdAt(puzzle.until), session.inputs()]);
     const digest = inputsDigest(inputs);
     if (!isOpen() || digest === judgement?.digest) return;
-    judgement?.judging.abort();
-    judgement = { digest, judging: new AbortController() };
-    const { signal } = judgement.judging;
+    judgement?.controller.abort();
+    judgement = { digest, controller: new AbortController() };
+    const { signal } = judgement.controller;
     const moves = movesIn(inputs);
     onAttempt({ moves });
     const result = await services.judgePuzzle(inputs, puzzle, signal).then(
@@ -68,12 +68,13 @@ export function watchPuzzleAttempts(
   const stop = store.subscribe((current, previous) => {
     if (mayDiffer(current, previous)) void notifyOnError(services, judgeIfChanged);
     // Release the limit, which may have been set on a run that opened just as the user left the puzzle.
-    if (current.scenario?.puzzle === undefined && previous.scenario?.puzzle !== undefined) void session.hold(undefined);
+    if (current.scenario?.puzzle === undefined && previous.scenario?.puzzle !== undefined)
+      void session.holdAt(undefined);
   });
   return () => {
     isCancelled = true;
     stop();
-    judgement?.judging.abort();
+    judgement?.controller.abort();
   };
 }
 

@@ -26,19 +26,19 @@ import type { PuzzleAttempt } from "./attempts.ts";
 interface FinalState {
   readonly health: ClusterHealth;
   /** The leader at the start of the puzzle. */
-  readonly first: ReplicaSummary | undefined;
-  readonly reading: number;
+  readonly initialLeader: ReplicaSummary | undefined;
+  readonly value: number;
 }
 
-function explainNoSplitBrain({ health: { leaders }, first }: FinalState): string {
+function explainNoSplitBrain({ health: { leaders }, initialLeader }: FinalState): string {
   if (leaders.length > 1)
     return `${formatReplicaNames(leaders)} are acting as leaders, but have not overlapped for long enough.`;
   if (leaders.length === 0) return "There is no leader now.";
   const leaderNames = formatReplicaNames(leaders);
-  if (first === undefined || leaders[0]?.replicaId === first.replicaId)
+  if (initialLeader === undefined || leaders[0]?.replicaId === initialLeader.replicaId)
     return `${leaderNames} is still the only leader.`;
-  const formerName = nameOf(first.replicaId);
-  return first.alive
+  const formerName = nameOf(initialLeader.replicaId);
+  return initialLeader.alive
     ? `${leaderNames} took over, but ${formerName} stepped down, so there is only one leader.`
     : `${leaderNames} took over, but ${formerName} is down. A dead replica does not count as a leader.`;
 }
@@ -52,20 +52,20 @@ function explainStillAvailable({ health }: FinalState): string {
 }
 
 /** Explains why no acknowledged write was lost. Empty if there is no clear reason. */
-function explainNoLoss({ health, first }: FinalState): string {
+function explainNoLoss({ health, initialLeader }: FinalState): string {
   const { config } = health;
   if (keepsWritesOnFailover(config))
     return `Each write waits for ${plural(replicasToAcknowledge(config), "replica")}, which is a majority.`;
-  if (first === undefined) return "";
-  const name = nameOf(first.replicaId);
-  if (!first.alive) return `${name} is down, so it cannot acknowledge writes.`;
-  return isReachableByClient(health, first)
+  if (initialLeader === undefined) return "";
+  const name = nameOf(initialLeader.replicaId);
+  if (!initialLeader.alive) return `${name} is down, so it cannot acknowledge writes.`;
+  return isReachableByClient(health, initialLeader)
     ? ""
     : `${name} is isolated from the clients, so it has no writes to acknowledge.`;
 }
 
 function explainTooFewLosses(finalState: FinalState): string {
-  if (finalState.reading > 0) return "Some acknowledged writes were lost, but not enough.";
+  if (finalState.value > 0) return "Some acknowledged writes were lost, but not enough.";
   const [leader] = finalState.health.leaders;
   const holderText =
     leader === undefined
@@ -74,21 +74,21 @@ function explainTooFewLosses(finalState: FinalState): string {
   return `${holderText} ${explainNoLoss(finalState)}`.trim();
 }
 
-function explainTooManyLosses({ health: { leaders }, reading }: FinalState): string | undefined {
+function explainTooManyLosses({ health: { leaders }, value }: FinalState): string | undefined {
   const [leader] = leaders;
   if (leader === undefined) return undefined;
-  return `${nameOf(leader.replicaId)} is now leader and is missing ${plural(reading, "acknowledged write")}. The leader’s log wins.`;
+  return `${nameOf(leader.replicaId)} is now leader and is missing ${plural(value, "acknowledged write")}. The leader’s log wins.`;
 }
 
-function explainLowGoodput({ health: { config }, reading }: FinalState): string {
+function explainLowGoodput({ health: { config }, value }: FinalState): string {
   if (onlyLeaderAnswers(config.readPolicy))
     return "Too few searches were answered in time. The leader gets every search, and the followers get none.";
-  if (reading > 0 && config.queueTimeout)
+  if (value > 0 && config.queueTimeout)
     return "Some searches were answered in time during the last ten seconds, but not enough.";
   const cause = config.queueTimeout
     ? "The queue timeout must leave enough time to answer."
     : "Replicas still process every queued search, even if its client has given up.";
-  return `${reading > 0 ? "Too few searches were" : "No search was"} answered in time during the last ten seconds. ${cause}`;
+  return `${value > 0 ? "Too few searches were" : "No search was"} answered in time during the last ten seconds. ${cause}`;
 }
 
 /** Explanations for a leader-based cluster, by metric and by whether it was too low or too high. */
@@ -128,8 +128,8 @@ function explainRequirement(
   const miss = `${requirement.figure} ${value < (requirement.least ?? value) ? "low" : "high"}`;
   if (sharded === undefined) {
     const lastLeadership = lanes.leaderships.findLast((leadership) => leadership.from < from);
-    const first = replicas.find(({ replicaId }) => replicaId === lastLeadership?.replicaId);
-    return CAUSES.get(miss)?.({ health: assessClusterHealth(state, cluster), first, reading: value });
+    const initialLeader = replicas.find(({ replicaId }) => replicaId === lastLeadership?.replicaId);
+    return CAUSES.get(miss)?.({ health: assessClusterHealth(state, cluster), initialLeader, value });
   }
   if (miss === "writes.lost high") {
     const asyncNote = acknowledgesAtOnce(cluster) ? " Its leaders do not wait for followers." : "";
@@ -137,7 +137,7 @@ function explainRequirement(
   }
   const waitsForAll = miss === "writes.acknowledged low" && cluster.mode === "synchronous";
   const lacksReplica =
-    !cluster.synchronousDegrades && sharded.shards.some((shard) => shard.copies.some(({ alive }) => !alive));
+    !cluster.synchronousDegrades && sharded.shards.some((shard) => shard.replicas.some(({ alive }) => !alive));
   return waitsForAll && lacksReplica ? "Writes now wait for every replica, even those that are down." : undefined;
 }
 
@@ -150,8 +150,8 @@ export function explainPuzzleFailure(
   if (outcome === undefined) return `Your attempt could not be checked: ${failure}`;
   if (moves.length === 0 && state.scenario?.inputs.commands.length === 0)
     return "Nothing changes until you make a move.";
-  if (outcome.foul === undefined && outcome.lateBy !== undefined)
-    return `Right, but too slow. The cluster recovers, but needs about ${formatDuration(outcome.lateBy)} more to reach the goal.`;
+  if (outcome.ruleViolation === undefined && outcome.extraTimeNeeded !== undefined)
+    return `Right, but too slow. The cluster recovers, but needs about ${formatDuration(outcome.extraTimeNeeded)} more to reach the goal.`;
   const causes = puzzle.goal.map((requirement, index) => {
     const value = outcome.readings.at(-1)?.values[index];
     return meetsRequirement(requirement, value)
@@ -159,5 +159,7 @@ export function explainPuzzleFailure(
       : explainRequirement(requirement, value ?? 0, puzzle, state);
   });
   const { sentence, reason } = selectShardedStory(state) ?? selectStory(state);
-  return outcome.foul ?? causes.find(Boolean) ?? outcome.readings.at(-1)?.unchecked ?? `${sentence} ${reason}`;
+  return (
+    outcome.ruleViolation ?? causes.find(Boolean) ?? outcome.readings.at(-1)?.uncheckedReason ?? `${sentence} ${reason}`
+  );
 }

@@ -25,9 +25,9 @@ export type PuzzleStage = "waiting" | "running" | "judged" | "solved" | "missed"
 export function getPuzzleStage(
   { until }: Puzzle,
   { outcome, failure }: PuzzleAttempt,
-  { virtualNow, playing }: Pick<ViewState, "virtualNow" | "playing">,
+  { virtualNow, isPlaying }: Pick<ViewState, "virtualNow" | "isPlaying">,
 ): PuzzleStage {
-  if (virtualNow < until) return playing ? "running" : "waiting";
+  if (virtualNow < until) return isPlaying ? "running" : "waiting";
   if (outcome === undefined) return failure === undefined ? "judged" : "missed";
   return outcome.isSolved ? "solved" : "missed";
 }
@@ -49,12 +49,12 @@ export function formatMoveCount(moves: number): string {
 export interface GoalMetric {
   readonly value: string;
   readonly label: string;
-  readonly wanted: string;
+  readonly targetText: string;
   readonly isMet: boolean;
   /** True for a number of lost writes above 0, which is red everywhere. */
   readonly isLoss: boolean;
   /** Progress towards a minimum, from 0 to 1. Undefined if the requirement has no minimum. */
-  readonly share: number | undefined;
+  readonly progress: number | undefined;
 }
 
 function formatAmount(unit: MetricUnit, amount: number): string {
@@ -90,16 +90,16 @@ export function formatGoalMetric(
   if ("verdict" in requirement) {
     const label = customLabel ?? `Violations of “${GUARANTEE_DESCRIPTIONS[requirement.verdict]}”`;
     const value = measured === undefined ? "–" : formatCount(measured);
-    return { value, label, wanted: "none", isMet, isLoss: false, share: undefined };
+    return { value, label, targetText: "none", isMet, isLoss: false, progress: undefined };
   }
   const { unit, least = 0 } = requirement;
   return {
     value: measured === undefined ? "–" : formatAmount(unit, rounded(requirement, measured)),
     label: customLabel ?? subject,
-    wanted: formatTarget(requirement),
+    targetText: formatTarget(requirement),
     isMet,
     isLoss: subject.endsWith("writes.lost") && (measured ?? 0) > 0,
-    share: least === 0 ? undefined : Math.min(1, (measured ?? 0) / least),
+    progress: least === 0 ? undefined : Math.min(1, (measured ?? 0) / least),
   };
 }
 
@@ -107,7 +107,7 @@ export function formatGoalMetric(
 export function describeMissedGoals(puzzle: Puzzle, { readings }: PuzzleOutcome): string {
   return puzzle.goal
     .map((requirement, index) => formatGoalMetric(puzzle, requirement, readings.at(-1)?.values[index]))
-    .flatMap(({ isMet, value, label, wanted }) => (isMet ? [] : `${label}: ${value}. The goal is ${wanted}.`))
+    .flatMap(({ isMet, value, label, targetText }) => (isMet ? [] : `${label}: ${value}. The goal is ${targetText}.`))
     .join(" ");
 }
 

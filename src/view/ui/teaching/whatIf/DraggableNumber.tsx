@@ -12,7 +12,7 @@ const DRAG_THRESHOLD_PX = 5;
 
 interface DragState {
   readonly x: number;
-  readonly place: number;
+  readonly valueIndex: number;
   readonly step: number;
   /** The step for a click without a drag: -1 at the left end, 1 at the right end, and 0 in the middle. */
   readonly side: number;
@@ -22,19 +22,19 @@ interface DragState {
 
 interface DraggableNumberProps {
   /** The index of this value among the current what-if values. */
-  readonly at: number;
+  readonly index: number;
   /**
    * True for a pointer-only duplicate in a diagram. The original in the question serves keyboards and screen readers.
    */
   readonly isCopy?: boolean;
 }
 
-export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
+export function DraggableNumber({ index: at, isCopy = false }: DraggableNumberProps) {
   const services = useServices();
   const number = useView(({ whatIf }) => whatIf?.question.numbers[at]);
-  const place = useView(({ whatIf }) => whatIf?.chosen[at] ?? 0);
+  const valueIndex = useView(({ whatIf }) => whatIf?.chosen[at] ?? 0);
   const isMarked = useView(
-    ({ whatIf, isPresenting }) => whatIf?.marked === at && whatIf.chosen.length > 1 && (isPresenting || at > 0),
+    ({ whatIf, isPresenting }) => whatIf?.activeIndex === at && whatIf.chosen.length > 1 && (isPresenting || at > 0),
   );
   const grip = useRef<DragState>(undefined);
   const slider = useRef<HTMLInputElement>(null);
@@ -46,20 +46,27 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
     const { left, width, height } = currentTarget.getBoundingClientRect();
     const share = (clientX - left) / width;
     const side = Number(share > 0.6) - Number(share < 0.4);
-    grip.current = { x: clientX, place, step: STEP_PER_HEIGHT * height, side, isDragged: false, hasChanged: false };
+    grip.current = {
+      x: clientX,
+      valueIndex,
+      step: STEP_PER_HEIGHT * height,
+      side,
+      isDragged: false,
+      hasChanged: false,
+    };
     currentTarget.setPointerCapture(pointerId);
   };
   const move = ({ clientX }: PointerEvent) => {
     const drag = grip.current;
     if (drag === undefined) return;
     drag.isDragged ||= Math.abs(clientX - drag.x) >= DRAG_THRESHOLD_PX;
-    const to = Math.max(0, Math.min(last, drag.place + Math.round((clientX - drag.x) / drag.step)));
-    if (to === drag.place && !drag.hasChanged) return;
+    const to = Math.max(0, Math.min(last, drag.valueIndex + Math.round((clientX - drag.x) / drag.step)));
+    if (to === drag.valueIndex && !drag.hasChanged) return;
     moveTo(to, drag.hasChanged);
     drag.hasChanged = true;
   };
   const release = () => {
-    if (grip.current?.isDragged === false) moveTo(place + grip.current.side);
+    if (grip.current?.isDragged === false) moveTo(valueIndex + grip.current.side);
     if (grip.current !== undefined) slider.current?.focus({ preventScroll: true });
     grip.current = undefined;
   };
@@ -77,25 +84,25 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
         grip.current = undefined;
       }}
     >
-      <ChevronLeft aria-hidden="true" data-end={place === 0 ? "" : undefined} />
+      <ChevronLeft aria-hidden="true" data-end={valueIndex === 0 ? "" : undefined} />
       <span className="what-if-value" aria-hidden="true" style={{ minWidth: `${longest}ch` }}>
-        {formatWhatIfValue(number, place)}
+        {formatWhatIfValue(number, valueIndex)}
         <span className="what-if-places">
           {number.values.map((value, index) => (
-            <i key={value} data-chosen={index === place ? "" : undefined} />
+            <i key={value} data-chosen={index === valueIndex ? "" : undefined} />
           ))}
         </span>
       </span>
-      <ChevronRight aria-hidden="true" data-end={place === last ? "" : undefined} />
+      <ChevronRight aria-hidden="true" data-end={valueIndex === last ? "" : undefined} />
       {isCopy ? null : (
         <input
           ref={slider}
           type="range"
           min={0}
           max={last}
-          value={place}
+          value={valueIndex}
           aria-label={number.label}
-          aria-valuetext={formatWhatIfValue(number, place)}
+          aria-valuetext={formatWhatIfValue(number, valueIndex)}
           onChange={({ target }) => moveTo(target.valueAsNumber)}
         />
       )}

@@ -6,6 +6,6 @@ import { DraggableNumber } from "./DraggableNumber.tsx";
 export function MemberWhatIfValues({ member }: { readonly member: Address }) {
   const parameters = useView(({ whatIf }) => whatIf?.question.numbers);
   return parameters?.map(({ name, look }, index) =>
-    look === member ? <DraggableNumber key={name} at={index} isCopy /> : null,
+    look === member ? <DraggableNumber key={name} index={index} isCopy /> : null,
   );
 }

@@ -13,19 +13,19 @@ import { WhatIfPrompt } from "./WhatIfPrompt.tsx";
 
 interface StoryWhatIfProps {
   /** The time of the partition or crash that caused the loss. */
-  readonly cause: Micros;
+  readonly causeAt: Micros;
   /** The fallback question, shown if no what-if value can be offered. */
   readonly question: string | undefined;
 }
 
-export default function StoryWhatIf({ cause, question }: StoryWhatIfProps) {
+export default function StoryWhatIf({ causeAt, question }: StoryWhatIfProps) {
   const services = useServices();
   const lostCount = useRealRunView((state) => (state.preview === undefined ? countLostWrites(state).total : undefined));
   const isAvailable = useView(({ whatIf }) => whatIf !== undefined);
   // Renew the offer after each loss, because the previews end there. Never base an offer on a preview's own state.
   useEffect(() => {
-    const offer = lostCount === undefined ? undefined : createQuorumWhatIf(services.store.getState(), cause);
+    const offer = lostCount === undefined ? undefined : createQuorumWhatIf(services.store.getState(), causeAt);
     return offer && startWhatIf(services, offer);
-  }, [services, cause, lostCount]);
+  }, [services, causeAt, lostCount]);
   return isAvailable ? <WhatIfPrompt /> : <p className="steps-question strong balanced">{question}</p>;
 }

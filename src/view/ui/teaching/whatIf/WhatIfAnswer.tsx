@@ -5,10 +5,12 @@ import { useView } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";
 
 interface WhatIfAnswerProps {
-  /** `className`, `title` and `more` are the CSS classes of the children's wrapper, the answer and its detail line. */
+  /**
+   * `className`, `title` and `detail` are the CSS classes of the children's wrapper, the answer and its detail line.
+   */
   readonly className?: string;
   readonly title: string;
-  readonly more: string;
+  readonly detail: string;
   /** The text about the real run. */
   readonly children: ReactNode;
 }
@@ -16,7 +18,7 @@ interface WhatIfAnswerProps {
 /**
  * Shows the what-if answer over its children. They keep their space, so that the dragged value stays under the pointer.
  */
-export function WhatIfAnswer({ className, title, more, children }: WhatIfAnswerProps) {
+export function WhatIfAnswer({ className, title, detail, children }: WhatIfAnswerProps) {
   const whatIf = useView(selectActiveWhatIf);
   const text = whatIf && describeWhatIfResult(whatIf);
   return (
@@ -26,7 +28,7 @@ export function WhatIfAnswer({ className, title, more, children }: WhatIfAnswerP
         {text === undefined ? null : (
           <>
             <h2 className={title}>{text.title}</h2>
-            <p className={more}>{text.more}</p>
+            <p className={detail}>{text.more}</p>
           </>
         )}
       </div>

@@ -35,7 +35,7 @@ function QuestionPieces({ pieces }: { readonly pieces: readonly (string | number
       piece.replace(LEADING_PUNCTUATION, "")
     ) : (
       <span key={piece} className="unbroken">
-        <DraggableNumber at={piece} />
+        <DraggableNumber index={piece} />
         {LEADING_PUNCTUATION.exec(String(pieces[index + 1]))?.[0]}
       </span>
     ),

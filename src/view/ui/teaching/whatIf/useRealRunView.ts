@@ -4,10 +4,10 @@ import { useEqualView } from "../../shared/hooks/appContext.ts";
 
 /** Selects from the view state, but keeps the real run's last value while a what-if preview is shown. */
 export function useRealRunView<T>(selector: (state: ViewState) => T): T {
-  const cached = useRef<{ readonly told: T }>(undefined);
+  const cached = useRef<{ readonly value: T }>(undefined);
   return useEqualView((state) => {
-    const isPreviewing = state.preview !== undefined || state.whatIf?.before !== undefined;
-    if (!isPreviewing || cached.current === undefined) cached.current = { told: selector(state) };
-    return cached.current.told;
+    const isPreviewing = state.preview !== undefined || state.whatIf?.previous !== undefined;
+    if (!isPreviewing || cached.current === undefined) cached.current = { value: selector(state) };
+    return cached.current.value;
   });
 }

@@ -14,7 +14,7 @@ const KEPT_BACKUPS = 3;
 /** When the script takes its last backup; 0 if it takes none, and undefined until that is known. */
 function useLastScriptedBackup(): Micros | undefined {
   const services = useServices();
-  const script = useView(({ runId, travelled }) => `${runId} ${travelled.scriptEnd}`);
+  const script = useView(({ runId, extent }) => `${runId} ${extent.scriptEnd}`);
   const [lastBackup, setLastBackup] = useState<{ readonly script: string; readonly at: Micros }>();
   useEffect(() => {
     void notifyOnError(services, async () => {

@@ -45,7 +45,7 @@ function NextStep({ phase, overview }: Pick<BackupNarration, "phase"> & { readon
 }
 
 export function BackupStory({ overview }: { readonly overview: BackupOverview | undefined }) {
-  const isPlaying = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.isPlaying);
   usePauseToDecide(overview);
   if (overview === undefined) return <DiagramStory sentence="Backups" reason="" />;
   const { phase, ...story } = narrateBackups(overview);

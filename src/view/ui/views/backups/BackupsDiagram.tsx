@@ -23,7 +23,7 @@ import "./backups.css";
 
 const DIAGRAM_NAME = "Backups";
 
-const fetchBackups = (session: ClusterSession) => session.ask("backups", DEFAULT_CATEGORY);
+const fetchBackups = (session: ClusterSession) => session.query("backups", DEFAULT_CATEGORY);
 
 function isQuestionOpen(state: ViewState): boolean {
   const progress = selectLessonProgress(state);

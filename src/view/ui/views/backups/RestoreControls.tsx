@@ -26,7 +26,7 @@ function isRecovered({ clusterRestores, deletion }: BackupOverview): boolean {
 
 export function RestoreControls({ overview, children }: RestoreControlsProps) {
   const services = useServices();
-  const isPlaying = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.isPlaying);
   const [replaysLog, setReplaysLog] = useState(false);
   const [choice, setChoice] = useState({ to: NEVER, restores: 0 });
   const { category, problem, writes } = overview;
@@ -61,7 +61,7 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
       ) : (
         <>
           <h2 className="bold">Drag the restore point to a {replaysLog ? "write" : "backup"}</h2>
-          <WriteStrip overview={overview} showsContents planned={point}>
+          <WriteStrip overview={overview} showsContents plannedRestore={point}>
             <RestoreSlider overview={overview} points={points} value={point} onChange={({ to }) => choose(to)} />
           </WriteStrip>
           <p className="strong" id="restore-cost">

@@ -15,7 +15,7 @@ interface WriteStripProps {
   readonly overview: BackupOverview;
   readonly showsContents: boolean;
   /** The restore that the user is considering. Without it, the strip shows the latest completed restore. */
-  readonly planned?: RestorePoint | undefined;
+  readonly plannedRestore?: RestorePoint | undefined;
   /** The slider, which covers the strip. */
   readonly children?: ReactNode;
 }
@@ -23,18 +23,18 @@ interface WriteStripProps {
 /** Shifts a label so that it stays inside the strip at both ends. */
 const placeLabel = (percent: number) => ({ left: `${percent}%`, translate: `-${percent}%` });
 
-export function WriteStrip({ overview, showsContents, planned, children }: WriteStripProps) {
+export function WriteStrip({ overview, showsContents, plannedRestore, children }: WriteStripProps) {
   const { at, backups, deletion, category, clusterRestores, writeTimes, omittedUntil } = overview;
   const scale = createStripScale(overview);
   const x = (time: Micros) => `${scale(time)}%`;
-  const point = planned ?? clusterRestores.at(-1);
+  const point = plannedRestore ?? clusterRestores.at(-1);
   const labelledBackups = chooseLabelledBackups(backups, point?.backupAt ?? deletion?.at ?? at);
   const outcomeAt = (time: Micros): WriteOutcome => {
-    if (!containsWrite(clusterRestores, planned?.to ?? at, time)) return "discarded";
+    if (!containsWrite(clusterRestores, plannedRestore?.to ?? at, time)) return "discarded";
     return point !== undefined && time > point.backupAt && time <= point.to ? "replayed" : "kept";
   };
   const groups = WRITE_OUTCOMES.map((outcome) => ({
-    fate: outcome,
+    outcome,
     times: writeTimes.filter((time) => scale(time) >= 0 && outcomeAt(time) === outcome),
   })).filter(({ times }) => times.length > 0);
   const deletedAt = deletion !== undefined && scale(deletion.at) >= 0 ? deletion.at : undefined;
@@ -65,8 +65,12 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
           </svg>
           <svg className="backup-writes" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
             {omittedRange === undefined ? null : <path d={`M0 5H${omittedRange.width}`} strokeDasharray="3 6" />}
-            {groups.map(({ fate, times }) => (
-              <path key={fate} data-fate={fate} d={times.map((time) => `M${scale(time)} ${MARKS[fate]}`).join("")} />
+            {groups.map(({ outcome, times }) => (
+              <path
+                key={outcome}
+                data-fate={outcome}
+                d={times.map((time) => `M${scale(time)} ${MARKS[outcome]}`).join("")}
+              />
             ))}
             {deletedAt === undefined ? null : <path className="backup-delete" d={`M${scale(deletedAt)} -1v12`} />}
           </svg>
@@ -75,7 +79,9 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
               <>
                 <i style={{ left: x(point.to) }} />
                 <span className="backup-point" style={placeLabel(scale(point.to))}>
-                  {planned === undefined ? `restored to ${formatMoment(point.to)}` : `‹ ${formatMoment(point.to)} ›`}
+                  {plannedRestore === undefined
+                    ? `restored to ${formatMoment(point.to)}`
+                    : `‹ ${formatMoment(point.to)} ›`}
                 </span>
               </>
             )}
@@ -92,12 +98,12 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
             {omittedRange.text}
           </span>
         )}
-        {groups.map(({ fate }) => (
-          <span key={fate} aria-hidden="true">
+        {groups.map(({ outcome }) => (
+          <span key={outcome} aria-hidden="true">
             <svg viewBox="0 0 10 10" aria-hidden="true">
-              <path data-fate={fate} d={[2, 5, 8].map((left) => `M${left} ${MARKS[fate]}`).join("")} />
+              <path data-fate={outcome} d={[2, 5, 8].map((left) => `M${left} ${MARKS[outcome]}`).join("")} />
             </svg>
-            {fate === "kept" ? "writes" : fate}
+            {outcome === "kept" ? "writes" : outcome}
           </span>
         ))}
         {deletedAt === undefined ? null : (

@@ -22,7 +22,7 @@ export function usePauseToDecide(overview: BackupOverview | undefined): void {
   useEffect(() => {
     const from = previous.current;
     previous.current = overview?.at;
-    if (overview === undefined || from === undefined || !services.store.getState().playing) return;
+    if (overview === undefined || from === undefined || !services.store.getState().isPlaying) return;
     const pauseAt = findPauseTime(overview);
     if (pauseAt !== undefined && from < pauseAt && pauseAt <= overview.at)
       void notifyOnError(services, () => services.session.pause());

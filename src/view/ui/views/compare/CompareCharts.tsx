@@ -20,11 +20,11 @@ import type { NamedColumn } from "./runNames.ts";
 /** A chart: the value that it shows of each run, and its scale. */
 interface ChartSpec {
   readonly name: string;
-  readonly read: PointAccessor;
-  readonly words: (value: number) => string;
+  readonly readValue: PointAccessor;
+  readonly format: (value: number) => string;
   readonly scale: Scale;
   /** Smallest upper end of the scale, so that the small variations of a healthy cluster look small. */
-  readonly least: number;
+  readonly minTop: number;
 }
 
 const milliseconds = (value: number) => formatDuration(micros(value * 1_000));
@@ -34,19 +34,31 @@ const formatFraction = (value: number) => formatPercent(Math.round(value * 1_000
 const recallLoss: PointAccessor = ({ recall }) => (recall === null ? null : 1 - recall);
 
 const CHARTS: readonly ChartSpec[] = [
-  { name: "Maximum lag", read: ({ lag }) => lag, words: formatDuration, scale: "even", least: SMALLEST_LAG_AXIS },
+  {
+    name: "Maximum lag",
+    readValue: ({ lag }) => lag,
+    format: formatDuration,
+    scale: "even",
+    minTop: SMALLEST_LAG_AXIS,
+  },
   {
     name: "Longest queue",
-    read: ({ queueDepth }) => queueDepth,
-    words: formatCount,
+    readValue: ({ queueDepth }) => queueDepth,
+    format: formatCount,
     scale: "even",
-    least: SMALLEST_QUEUE_AXIS,
+    minTop: SMALLEST_QUEUE_AXIS,
   },
-  { name: "Slowest write", read: ({ writeMs }) => writeMs, words: milliseconds, scale: "log", least: 50 },
-  { name: "Acknowledged", read: ({ acknowledged }) => acknowledged, words: formatCount, scale: "even", least: 10 },
-  { name: "Lost", read: ({ lost }) => lost, words: formatCount, scale: "even", least: 5 },
-  { name: "Stale reads", read: ({ stale }) => stale, words: formatCount, scale: "even", least: 5 },
-  { name: "Missed in searches", read: recallLoss, words: formatFraction, scale: "even", least: 0.1 },
+  { name: "Slowest write", readValue: ({ writeMs }) => writeMs, format: milliseconds, scale: "log", minTop: 50 },
+  {
+    name: "Acknowledged",
+    readValue: ({ acknowledged }) => acknowledged,
+    format: formatCount,
+    scale: "even",
+    minTop: 10,
+  },
+  { name: "Lost", readValue: ({ lost }) => lost, format: formatCount, scale: "even", minTop: 5 },
+  { name: "Stale reads", readValue: ({ stale }) => stale, format: formatCount, scale: "even", minTop: 5 },
+  { name: "Missed in searches", readValue: recallLoss, format: formatFraction, scale: "even", minTop: 0.1 },
 ];
 
 /** Width of each chart's viewBox, which is stretched to fill the available space. */
@@ -70,7 +82,7 @@ function ValuesAtPlayhead({ axis, columns, playhead }: ChartProps) {
       {columns.map((column, position) => {
         const { title, run } = column;
         const point = lastSampleAt(pointsOf(column), at);
-        const value = point === undefined ? null : axis.read(point);
+        const value = point === undefined ? null : axis.readValue(point);
         return (
           <div key={title} className="row grow">
             <dt>
@@ -78,7 +90,7 @@ function ValuesAtPlayhead({ axis, columns, playhead }: ChartProps) {
               <span className="only-read">{title}</span>
             </dt>
             <dd className={axis.name === "Lost" && (value ?? 0) > 0 ? "lost strong" : undefined}>
-              {value === null ? (run === undefined ? "…" : "none") : axis.words(value)}
+              {value === null ? (run === undefined ? "…" : "none") : axis.format(value)}
             </dd>
           </div>
         );
@@ -122,10 +134,10 @@ function Cursor({ playhead }: { readonly playhead: Playhead }) {
 
 function Chart({ axis, columns, playhead }: ChartProps) {
   const { span } = playhead;
-  const top = useMemo(() => sharedAxisMax(columns.map(pointsOf), axis.read, axis.least), [columns, axis]);
+  const top = useMemo(() => sharedAxisMax(columns.map(pointsOf), axis.readValue, axis.minTop), [columns, axis]);
   const paths = useMemo(() => {
     const chartArea = { width: CHART_WIDTH, height: CHART_HEIGHT, top, scale: axis.scale };
-    return columns.map((column) => seriesPath(pointsOf(column), axis.read, span, chartArea));
+    return columns.map((column) => seriesPath(pointsOf(column), axis.readValue, span, chartArea));
   }, [columns, axis, span, top]);
   const seek = ({ currentTarget, clientX, buttons, type }: PointerEvent<HTMLElement>) => {
     if (type === "pointermove" && buttons === 0) return;
@@ -137,7 +149,7 @@ function Chart({ axis, columns, playhead }: ChartProps) {
       <figcaption className="line small apart baseline">
         <span className="strong">{axis.name}</span>
         <span className="faint">
-          up to {axis.words(top)}
+          up to {axis.format(top)}
           {axis.scale === "log" ? ", log scale" : ""}
         </span>
       </figcaption>

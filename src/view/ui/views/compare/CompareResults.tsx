@@ -15,17 +15,21 @@ import { completedRuns, namedColumns } from "./runNames.ts";
 import type { ComparisonResults } from "./useRunComparison.ts";
 
 interface OutcomeProps {
-  readonly found: ComparisonResults;
+  readonly results: ComparisonResults;
   /** The state in which all runs began, and their faults. */
   readonly setUp: string;
 }
 
-export function CompareOutcome({ found: { order, runs }, setUp }: OutcomeProps) {
+export function CompareOutcome({ results: { request, runs }, setUp }: OutcomeProps) {
   const [showsAll, setShowsAll] = useState(false);
-  const columns = namedColumns(order, runs);
+  const columns = namedColumns(request, runs);
   const finishedRuns = completedRuns(columns);
-  const conclusion = finishedRuns.length === columns.length ? concludeRuns(finishedRuns, order) : undefined;
-  const notes = [setUp, ...describeOmittedActions(order, finishedRuns), describeBacklogWrites(finishedRuns, order.from)]
+  const conclusion = finishedRuns.length === columns.length ? concludeRuns(finishedRuns, request) : undefined;
+  const notes = [
+    setUp,
+    ...describeOmittedActions(request, finishedRuns),
+    describeBacklogWrites(finishedRuns, request.from),
+  ]
     .filter(Boolean)
     .join(" ");
   return (
@@ -35,15 +39,15 @@ export function CompareOutcome({ found: { order, runs }, setUp }: OutcomeProps) 
           {conclusion?.verdict}
         </p>
         {notes === "" ? null : <p>{notes}</p>}
-        <DrillOffer order={order} />
+        <DrillOffer request={request} />
       </div>
       <div className="compare-outcome">
-        <CompareTable columns={columns} span={order} showsAll={showsAll}>
+        <CompareTable columns={columns} span={request} showsAll={showsAll}>
           <div className="buttons">
             <Button onClick={() => setShowsAll(!showsAll)}>
               {showsAll ? "Show fewer metrics" : "Show all metrics"}
             </Button>
-            {conclusion === undefined ? null : <ExportButtons runs={finishedRuns} order={order} notes={notes} />}
+            {conclusion === undefined ? null : <ExportButtons runs={finishedRuns} request={request} notes={notes} />}
           </div>
         </CompareTable>
         <Findings findings={conclusion?.findings ?? []} />
@@ -55,13 +59,13 @@ export function CompareOutcome({ found: { order, runs }, setUp }: OutcomeProps) 
 const MAX_STAGES_PER_ROW = 4;
 
 interface PlaybackProps {
-  readonly found: ComparisonResults;
+  readonly results: ComparisonResults;
   /** True if the columns' settings, with their titles, are directly above. */
   readonly isBelowEditor: boolean;
 }
 
-export function ComparePlayback({ found: { order, runs, playhead }, isBelowEditor }: PlaybackProps) {
-  const columns = useMemo(() => namedColumns(order, runs), [order, runs]);
+export function ComparePlayback({ results: { request, runs, playhead }, isBelowEditor }: PlaybackProps) {
+  const columns = useMemo(() => namedColumns(request, runs), [request, runs]);
   return (
     <div className="rows gap-3 one-column">
       <CompareStages
@@ -74,7 +78,7 @@ export function ComparePlayback({ found: { order, runs, playhead }, isBelowEdito
         <PlayheadBar playhead={playhead} />
         <FaultTargetNotes
           runs={completedRuns(columns)}
-          kind={order.kind === "runs" ? "led" : kindOfCluster(order.inputs.config.cluster)}
+          kind={request.kind === "runs" ? "led" : kindOfCluster(request.inputs.config.cluster)}
         />
         <CompareCharts columns={columns} playhead={playhead} />
         <MetricNotes columns={columns} />

@@ -1,6 +1,6 @@
 /** Shows a small cluster diagram for each compared run, all at the same virtual time. */
 import { useEffect, useRef, useSyncExternalStore } from "react";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import type { ComparedRun } from "../../../../model/protocol/comparison.ts";
 import { lastSampleAt } from "../../../layout/timeline/laneScales.ts";
 import { formatCount } from "../../../store/format.ts";
@@ -38,7 +38,7 @@ interface StageFieldProps {
 function StageField({ title, position, playhead }: StageFieldProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const stage = new SmallStage(present(field.current, "the place of a small stage"), title);
+    const stage = new SmallStage(assertDefined(field.current, "the place of a small stage"), title);
     const draw = () => {
       const frame = playhead.frames[position];
       if (frame !== undefined) stage.show(frame);
@@ -64,7 +64,7 @@ interface CompareStagesProps {
 /** The stages of all compared runs. A run that is still being computed shows a placeholder. */
 export function CompareStages({ columns, playhead, isBelowTitles, hasCounts }: CompareStagesProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: other columns have other pictures.
-  useEffect(() => playhead.begin(), [playhead, columns]);
+  useEffect(() => playhead.requestFrames(), [playhead, columns]);
   return (
     <div className="compare-runs rows gap-3" data-runs={columns.length}>
       {columns.map(({ title, run }, position) => {

@@ -28,9 +28,11 @@ interface CompareTableProps {
 }
 
 function selectRows(runs: readonly NamedRun[], showsAll: boolean): readonly ComparisonMetric[] {
-  return COMPARISON_METRICS.filter(({ shown, value }) => {
-    if (showsAll) return shown !== "inFiles";
-    return shown === "always" || (shown === "unlessZero" && runs.some(({ run }) => value(run.measures) !== 0));
+  return COMPARISON_METRICS.filter(({ visibility, value }) => {
+    if (showsAll) return visibility !== "inFiles";
+    return (
+      visibility === "always" || (visibility === "unlessZero" && runs.some(({ run }) => value(run.measures) !== 0))
+    );
   });
 }
 
@@ -48,7 +50,7 @@ function Cell({ metric, run, isBest }: CellProps) {
   return (
     <td className={isLoss ? "lost strong" : isBest ? "strong" : undefined} data-best={isBest || undefined}>
       {isLoss ? <X size="1em" aria-hidden="true" /> : null}
-      {metric.words(run.measures)}
+      {metric.format(run.measures)}
       {isBest ? <Check className="compare-best" size="1em" role="img" aria-label="best" /> : null}
     </td>
   );
@@ -56,13 +58,13 @@ function Cell({ metric, run, isBest }: CellProps) {
 
 interface ExportButtonsProps {
   readonly runs: readonly NamedRun[];
-  readonly order: ComparisonRequest;
+  readonly request: ComparisonRequest;
   /** Describes the faults, and the actions that did not run. */
   readonly notes: string;
 }
 
-export function ExportButtons({ runs, order, notes }: ExportButtonsProps) {
-  const formatMarkdown = () => tableAsMarkdown(runs, order, notes, getPageUrl());
+export function ExportButtons({ runs, request, notes }: ExportButtonsProps) {
+  const formatMarkdown = () => tableAsMarkdown(runs, request, notes, getPageUrl());
   const [isCopied, setCopied] = useState(false);
   const saveMarkdown = () => saveText("comparison.md", "text/markdown", formatMarkdown());
   // If the browser denies clipboard access, download the text instead.
@@ -70,7 +72,7 @@ export function ExportButtons({ runs, order, notes }: ExportButtonsProps) {
   const Icon = isCopied ? Check : Copy;
   return (
     <>
-      <Button onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, order))}>
+      <Button onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, request))}>
         <Download size={16} aria-hidden="true" />
         CSV
       </Button>

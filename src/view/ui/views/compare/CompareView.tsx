@@ -10,7 +10,7 @@ import {
   type ComparedSettings,
   type ComparisonBasis,
   type ComparisonRequest,
-  inEveryMode,
+  settingsForEveryMode,
 } from "../../../../model/protocol/comparison.ts";
 import { hasController, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
 import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
@@ -53,7 +53,7 @@ function summarizeOpenRun({ store, frames }: AppServices, { config }: RunInputs)
   return {
     cluster: (frames.latest === undefined ? config : withCurrentMembers(frames.latest).config).cluster,
     firstCluster: getInitialMembersConfig(frames.latest ?? { config }).cluster,
-    end: frames.latest?.travelled.end ?? store.getState().virtualNow,
+    end: frames.latest?.extent.end ?? store.getState().virtualNow,
     beginning: frames.latest === undefined ? [] : describeStartingState(frames.latest),
   };
 }
@@ -111,7 +111,7 @@ function withDefaults(choices: CompareChoices, run: DescribedRun, branches: read
     basis,
     span: SPAN_CHOICES.find(({ value }) => Number(value) === seconds)?.value ?? defaultComparisonSpan(run, basis),
     branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
-    columns: columns?.every(fits) ? columns : inEveryMode(cluster),
+    columns: columns?.every(fits) ? columns : settingsForEveryMode(cluster),
   };
 }
 
@@ -127,8 +127,8 @@ function useComparisonRequest(run: DescribedRun | undefined, choices: CompareCho
 }
 
 interface ChoicesProps {
-  readonly open: DescribedRun;
-  readonly chosen: CompareChoices;
+  readonly run: DescribedRun;
+  readonly choices: CompareChoices;
   readonly onChoose: (choices: CompareChoices) => void;
 }
 
@@ -145,54 +145,54 @@ function CollapsedChoices(props: ChoicesProps) {
   );
 }
 
-function Columns({ open, chosen, onChoose }: ChoicesProps) {
+function Columns({ run, choices, onChoose }: ChoicesProps) {
   const branches = useView((state) => state.branches);
-  const { basis, columns } = withDefaults(chosen, open, branches);
+  const { basis, columns } = withDefaults(choices, run, branches);
   if (basis === "branches") return null;
   return (
     <ColumnEditor
-      cluster={clusterFor(basis, open)}
+      cluster={clusterFor(basis, run)}
       columns={columns}
-      onChange={(changed) => onChoose({ ...chosen, columns: changed })}
+      onChange={(changed) => onChoose({ ...choices, columns: changed })}
     />
   );
 }
 
-function Choices({ open, chosen, onChoose }: ChoicesProps) {
+function Choices({ run, choices, onChoose }: ChoicesProps) {
   const branches = useView((state) => state.branches);
-  const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
+  const { basis, span, branch, columns } = withDefaults(choices, run, branches);
   // Columns that were chosen for another number of voters do not carry over.
   const validChoices =
-    open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
+    run.cluster.replicaCount === run.firstCluster.replicaCount ? choices : { ...choices, columns: undefined };
   return (
     <div className="compare-choices row gap-4 wrap">
       <SegmentedControl
         label="What to compare"
         value={basis}
-        choices={listOfferedBases(open, branches)}
+        choices={listOfferedBases(run, branches)}
         onChoose={(next) => onChoose({ ...validChoices, basis: next, seconds: undefined })}
       />
       {basis === "branches" && branch !== undefined ? (
         <SelectField
-          row
+          isInline
           label="With"
           value={String(branch.id)}
           choices={branches.map(({ id, name }) => ({ value: String(id), label: name }))}
-          onChoose={(id) => onChoose({ ...chosen, branch: Number(id) })}
+          onChoose={(id) => onChoose({ ...choices, branch: Number(id) })}
         />
       ) : null}
       <SelectField
-        row
+        isInline
         label="Duration"
         value={span}
         choices={SPAN_CHOICES}
-        onChoose={(next) => onChoose({ ...chosen, seconds: Number(next) })}
+        onChoose={(next) => onChoose({ ...choices, seconds: Number(next) })}
       />
       {basis === "branches" ? null : (
         <AddColumn
-          cluster={clusterFor(basis, open)}
+          cluster={clusterFor(basis, run)}
           columns={columns}
-          onChange={(changed) => onChoose({ ...chosen, columns: changed })}
+          onChange={(changed) => onChoose({ ...choices, columns: changed })}
         />
       )}
     </div>
@@ -226,7 +226,7 @@ function Progress({ state, onCancel, onAgain }: ProgressProps) {
   const isComputing = state.kind === "computing";
   return (
     <div className="row gap-3 wrap target" role="status" aria-label={isComputing ? "Computing the runs" : undefined}>
-      <p>{isComputing ? describeProgress(state.found) : "Cancelled. Your run is unchanged."}</p>
+      <p>{isComputing ? describeProgress(state.results) : "Cancelled. Your run is unchanged."}</p>
       {isComputing ? <progress max={1} value={state.share} aria-label="Progress" /> : null}
       <Button onClick={isComputing ? onCancel : onAgain}>{isComputing ? "Cancel" : "Compute"}</Button>
     </div>
@@ -245,7 +245,7 @@ function describeOtherClusterKind({
   const { cluster } = inputs.config;
   if (since === "beginning" || columns.every((column) => protocolOf(column) === protocolOf(cluster))) return "";
   if (hasController(cluster)) return "Columns without a controller rerun from the start, so roles may differ. ";
-  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].others;
+  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].otherKindNote;
 }
 
 function description(request: ComparisonRequest | undefined, { columns }: CompareChoices): string {
@@ -267,28 +267,28 @@ function Comparison(): ReactNode {
   const selected = useView((state) => state.compareChoices) ?? NO_CHOICES;
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const request = useComparisonRequest(run, selected);
-  const { state, cancel, again } = useRunComparison(request);
-  const results = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
+  const { state, cancel, retry } = useRunComparison(request);
+  const results = state.kind === "done" || state.kind === "computing" ? state.results : undefined;
   const [isForClass, setForClass] = useState(useView(({ isPresenting }) => isPresenting));
   const setUp = run === undefined || request === undefined ? "" : describeSetup(run, selected, request);
   const choose = (next: CompareChoices) => {
-    again();
+    retry();
     store.getState().chooseWhatToCompare(next);
   };
-  const choices = run === undefined || isForClass ? undefined : { open: run, chosen: selected, onChoose: choose };
+  const choices = run === undefined || isForClass ? undefined : { run, choices: selected, onChoose: choose };
   return (
     <CompareFrame description={isForClass ? undefined : description(request, selected)}>
       {choices && (isLarge ? <Choices {...choices} /> : <CollapsedChoices {...choices} />)}
-      <Progress state={state} onCancel={cancel} onAgain={again} />
+      <Progress state={state} onCancel={cancel} onAgain={retry} />
       <Button className="compare-audience" onClick={() => setForClass(!isForClass)}>
         {isForClass ? "Settings and details" : "Present"}
       </Button>
-      {results === undefined || isForClass ? null : <CompareOutcome found={results} setUp={setUp} />}
+      {results === undefined || isForClass ? null : <CompareOutcome results={results} setUp={setUp} />}
       {choices !== undefined && isLarge ? <Columns {...choices} /> : null}
       {results === undefined || isForClass ? null : (
-        <ComparePlayback found={results} isBelowEditor={isLarge && results.order.kind === "settings"} />
+        <ComparePlayback results={results} isBelowEditor={isLarge && results.request.kind === "settings"} />
       )}
-      {isForClass && state.kind === "done" ? <ProjectorComparison found={state.found} setUp={setUp} /> : null}
+      {isForClass && state.kind === "done" ? <ProjectorComparison results={state.results} setUp={setUp} /> : null}
     </CompareFrame>
   );
 }

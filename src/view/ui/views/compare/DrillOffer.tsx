@@ -6,11 +6,11 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { includesFault } from "./ownFaults.ts";
 
-export function DrillOffer({ order }: { readonly order: ComparisonRequest }): ReactNode {
+export function DrillOffer({ request }: { readonly request: ComparisonRequest }): ReactNode {
   const { name, isAllowed, perform } = useAction("view-drill");
   // A presentation cannot show the drill.
   const isPresenting = useView(({ isPresenting }) => isPresenting);
-  if (includesFault(order) || !isAllowed || isPresenting) return null;
+  if (includesFault(request) || !isAllowed || isPresenting) return null;
   return (
     <div className="row gap-3 wrap pad-y-3">
       <Button kind="main" onClick={perform}>

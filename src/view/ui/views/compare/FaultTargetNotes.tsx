@@ -10,26 +10,26 @@ import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
 import type { NamedRun } from "./runNames.ts";
 
 /** Identifies a command across runs. Its index would not, because runs can have different numbers of commands. */
-function commandKey({ at, verb, was }: ResolvedTarget): string {
-  return `${at} ${verb} ${was}`;
+function commandKey({ at, action, originalTarget }: ResolvedTarget): string {
+  return `${at} ${action} ${originalTarget}`;
 }
 
 /** A sentence for each command that hit different replicas: "crash at 6.000 s: r1 in the open run, r2 in Quorum". */
 export function describeDifferentTargets(runs: readonly NamedRun[]): readonly string[] {
-  const byKey = new Map(runs.flatMap(({ run }) => run.aims.map((target) => [commandKey(target), target])));
+  const byKey = new Map(runs.flatMap(({ run }) => run.targets.map((target) => [commandKey(target), target])));
   const sortedTargets = [...byKey].sort(([, a], [, b]) => a.at - b.at);
-  return sortedTargets.flatMap(([key, { at, verb, was }]) => {
+  return sortedTargets.flatMap(([key, { at, action, originalTarget }]) => {
     const otherTexts = runs.flatMap(({ title, run }) => {
-      const target = run.aims.find((candidate) => commandKey(candidate) === key);
-      return target === undefined || target.found === was ? [] : [`${formatTarget(target)} in ${title}`];
+      const target = run.targets.find((candidate) => commandKey(candidate) === key);
+      return target === undefined || target.target === originalTarget ? [] : [`${formatTarget(target)} in ${title}`];
     });
     if (otherTexts.length === 0) return [];
-    return [`${verb} at ${formatClock(at)}: ${nameOf(was)} in the current run, ${formatList(otherTexts)}`];
+    return [`${action} at ${formatClock(at)}: ${nameOf(originalTarget)} in the current run, ${formatList(otherTexts)}`];
   });
 }
 
-function formatTarget({ found }: ResolvedTarget): string {
-  return found === undefined ? "nobody" : nameOf(found);
+function formatTarget({ target }: ResolvedTarget): string {
+  return target === undefined ? "nobody" : nameOf(target);
 }
 
 /**
@@ -37,13 +37,13 @@ function formatTarget({ found }: ResolvedTarget): string {
  * is true if the list is empty, because each command hit the same replica in every run.
  */
 export function introduceFaultTargets(runs: readonly NamedRun[], kind: ClusterKind, isSame: boolean): string {
-  const { struck, struckElsewhere } = COMPARISON_OPTIONS_BY_KIND[kind];
-  if (isSame) return `Faults aimed at ${struck} hit the same replica in every run.`;
-  return struckElsewhere(runs.every(({ run }) => hasLeader(run.settings)));
+  const { targetName, introduceOtherTargets } = COMPARISON_OPTIONS_BY_KIND[kind];
+  if (isSame) return `Faults aimed at ${targetName} hit the same replica in every run.`;
+  return introduceOtherTargets(runs.every(({ run }) => hasLeader(run.settings)));
 }
 
 export function FaultTargetNotes({ runs, kind }: { readonly runs: readonly NamedRun[]; readonly kind: ClusterKind }) {
-  if (runs.every(({ run }) => run.aims.length === 0)) return null;
+  if (runs.every(({ run }) => run.targets.length === 0)) return null;
   const sentences = describeDifferentTargets(runs);
   return (
     <div className="note">

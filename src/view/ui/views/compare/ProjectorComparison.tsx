@@ -59,30 +59,30 @@ function usePageKeys(onPageChange: (isTable: boolean) => void): void {
 }
 
 interface ProjectorComparisonProps {
-  readonly found: ComparisonResults;
+  readonly results: ComparisonResults;
   /** The state in which all runs began, and their faults. */
   readonly setUp: string;
 }
 
-export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) {
-  const { order, runs, playhead } = found;
-  const columns = useMemo(() => namedColumns(order, runs), [order, runs]);
+export function ProjectorComparison({ results, setUp }: ProjectorComparisonProps) {
+  const { request, runs, playhead } = results;
+  const columns = useMemo(() => namedColumns(request, runs), [request, runs]);
   const [isTable, setTable] = useState(false);
   const isFinished = useSyncExternalStore(playhead.onPanel, () => playhead.panelAt() >= playhead.span.to);
-  const faultText = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(order, playhead.frames));
-  const { conclusion, caveat, answer, omitted, waited } = useMemo(() => {
+  const faultText = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(request, playhead.frames));
+  const { conclusion, caveat, answer, omittedNotes, backlogNote } = useMemo(() => {
     const finishedRuns = completedRuns(columns);
     return {
-      conclusion: concludeRuns(finishedRuns, order),
-      caveat: describeMissingEvidence(finishedRuns, order),
+      conclusion: concludeRuns(finishedRuns, request),
+      caveat: describeMissingEvidence(finishedRuns, request),
       answer: describeWhoLostWhat(finishedRuns),
-      omitted: describeOmittedActions(order, finishedRuns),
-      waited: describeBacklogWrites(finishedRuns, order.from),
+      omittedNotes: describeOmittedActions(request, finishedRuns),
+      backlogNote: describeBacklogWrites(finishedRuns, request.from),
     };
-  }, [columns, order]);
-  const notes = [setUp, ...omitted].join(" ").trim();
+  }, [columns, request]);
+  const notes = [setUp, ...omittedNotes].join(" ").trim();
   const question = `${faultText === undefined ? "" : `${faultText} `}Who loses what?`;
-  useAutoplay(found);
+  useAutoplay(results);
   usePageKeys(setTable);
   return (
     <div className="compare-class column gap-3 medium">
@@ -90,10 +90,10 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
       <p className="compare-answer bold balanced" role="status">
         {isTable ? conclusion.verdict : (caveat ?? (isFinished ? answer : question))}
       </p>
-      {waited === "" ? null : <p className="quiet">{waited}</p>}
+      {backlogNote === "" ? null : <p className="quiet">{backlogNote}</p>}
       {isTable ? (
         <div className="compare-outcome">
-          <CompareTable columns={columns} span={order} />
+          <CompareTable columns={columns} span={request} />
           <Findings findings={conclusion.findings} />
         </div>
       ) : (

@@ -3,7 +3,7 @@
 import { type ComparedSettings, comparedSettingsOf } from "../../../../model/protocol/comparison.ts";
 import { electsLeader, hasController, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
 import { type ClusterConfig, kindOfCluster, type ReadPolicy } from "../../../../model/protocol/config/config.ts";
-import { effectiveReadPolicy, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { effectiveReadPolicy, usesWriteQuorum } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { type ColumnChoice, rangeFromOne } from "./optionsByClusterKind.ts";
@@ -34,7 +34,7 @@ export function failoverChoices({ controller }: ClusterConfig): readonly ColumnC
 
 /** The selected value in a column's Writes dropdown, such as "quorum W2". */
 export function selectedWriteChoice({ mode, writeQuorum }: Pick<ComparedSettings, "mode" | "writeQuorum">): string {
-  return waitsForW({ mode }) ? `${mode} W${writeQuorum}` : mode;
+  return usesWriteQuorum({ mode }) ? `${mode} W${writeQuorum}` : mode;
 }
 
 /** The selected value in a column's Reads dropdown, such as "R2" or "leader". */

@@ -1,6 +1,6 @@
 /** Defines the metrics in the comparison table and its exports. */
 import { toSeconds } from "../../../../base/units.ts";
-import type { Figures } from "../../../../data/comparison/comparisonConcerns.ts";
+import type { ComparisonFigures } from "../../../../data/comparison/comparisonConcerns.ts";
 import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "../../../../data/formats/metricText.ts";
 import type { ComparedSettings, RunMeasures } from "../../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
@@ -14,13 +14,13 @@ export interface ComparisonMetric {
   /** Name of the column in a CSV file, with the unit and without spaces. */
   readonly key: string;
   readonly value: (run: RunMeasures) => number | null;
-  readonly words: (run: RunMeasures) => string;
+  readonly format: (run: RunMeasures) => string;
   /** True when a value above zero means a loss. */
   readonly isLoss?: boolean;
   /** Where the row appears. By default, the page shows it once the user asks for all metrics. */
-  readonly shown?: "always" | "unlessZero" | "inFiles";
+  readonly visibility?: "always" | "unlessZero" | "inFiles";
   /** The measure of the conclusion that decides which cells are marked as best. */
-  readonly measure?: keyof Figures;
+  readonly measure?: keyof ComparisonFigures;
 }
 
 /** A setting of a run for exported files. On the page it is in the title of the column. */
@@ -43,7 +43,7 @@ export const EXPORTED_SETTINGS: readonly SettingColumn[] = [
   },
 ];
 
-type MetricOptions = Pick<ComparisonMetric, "isLoss" | "shown" | "measure">;
+type MetricOptions = Pick<ComparisonMetric, "isLoss" | "visibility" | "measure">;
 
 /** Defines a metric whose display text depends only on its value. */
 function defineMetric<Value extends number | null>(
@@ -53,7 +53,7 @@ function defineMetric<Value extends number | null>(
   value: (run: RunMeasures) => Value,
   options: MetricOptions = {},
 ): ComparisonMetric {
-  return { name, key, value, words: (run) => format(value(run)), ...options };
+  return { name, key, value, format: (run) => format(value(run)), ...options };
 }
 
 /** Defines a count that is displayed with its total, as in "3 of 100". */
@@ -62,14 +62,14 @@ function definePart(
   key: string,
   value: (run: RunMeasures) => number,
   total: (run: RunMeasures) => number,
-  measure: keyof Figures,
+  measure: keyof ComparisonFigures,
 ): ComparisonMetric {
   return {
     name,
     key,
     value,
-    words: (run) => `${formatCount(value(run))} of ${formatCount(total(run))}`,
-    shown: "always",
+    format: (run) => `${formatCount(value(run))} of ${formatCount(total(run))}`,
+    visibility: "always",
     measure,
   };
 }
@@ -85,7 +85,7 @@ function formatLeaderChanges(changes: number | null): string {
 /** In table order: the main metrics in the order of the concerns, and then the details. */
 export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
   defineMetric("Acknowledged writes lost", "acknowledged_writes_lost", formatCount, (run) => run.lost, {
-    shown: "always",
+    visibility: "always",
     measure: "lost",
     isLoss: true,
   }),
@@ -94,18 +94,18 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     "writes_lost_after_timeout",
     formatCount,
     (run) => run.lostAfterTimeout,
-    { shown: "unlessZero" },
+    { visibility: "unlessZero" },
   ),
   defineMetric("Lost, recovered by a restore", "writes_recovered", formatCount, (run) => run.recovered, {
-    shown: "unlessZero",
+    visibility: "unlessZero",
   }),
   defineMetric("Writes discarded by restores", "writes_discarded", formatCount, (run) => run.discarded, {
-    shown: "unlessZero",
+    visibility: "unlessZero",
     measure: "discarded",
     isLoss: true,
   }),
   defineMetric("Acknowledged writes missing", "acknowledged_writes_missing", formatCount, (run) => run.missing, {
-    shown: "unlessZero",
+    visibility: "unlessZero",
     measure: "missing",
   }),
   definePart(
@@ -116,14 +116,14 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     "failedWrites",
   ),
   defineMetric("Writes still waiting", "writes_stalled", formatCount, (run) => run.stalledWrites, {
-    shown: "unlessZero",
+    visibility: "unlessZero",
   }),
   defineMetric(
     "Longest write outage",
     "longest_write_outage_seconds",
     formatMetricSeconds,
     ({ clients }) => clients.longestWriteOutageSeconds,
-    { shown: "always", measure: "writeOutage" },
+    { visibility: "always", measure: "writeOutage" },
   ),
   definePart(
     "Failed reads and searches",
@@ -143,14 +143,14 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     "reads_and_searches_skipped",
     formatCount,
     ({ clients }) => clients.reads.skipped + clients.searches.skipped,
-    { shown: "unlessZero" },
+    { visibility: "unlessZero" },
   ),
   defineMetric(
     "Reads and searches still waiting",
     "reads_and_searches_stalled",
     formatCount,
     (run) => run.stalledReads,
-    { shown: "unlessZero" },
+    { visibility: "unlessZero" },
   ),
   definePart(
     "Stale reads",
@@ -160,32 +160,32 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     "stale",
   ),
   defineMetric("Write latency, p50", "client_write_latency_p50_ms", formatLatencyMs, (run) => run.clientWriteP50, {
-    shown: "always",
+    visibility: "always",
     measure: "writeP50",
   }),
   defineMetric("Write latency, p99", "client_write_latency_p99_ms", formatLatencyMs, (run) => run.clientWriteP99, {
-    shown: "always",
+    visibility: "always",
     measure: "writeP99",
   }),
   defineMetric("Read latency, p50", "client_read_latency_p50_ms", formatLatencyMs, (run) => run.clientReadP50, {
-    shown: "always",
+    visibility: "always",
     measure: "readP50",
   }),
   defineMetric("Read latency, p99", "client_read_latency_p99_ms", formatLatencyMs, (run) => run.clientReadP99, {
     measure: "readP99",
   }),
   defineMetric("Write latency at the replica, p50", "write_latency_p50_ms", formatLatencyMs, (run) => run.writeP50, {
-    shown: "inFiles",
+    visibility: "inFiles",
   }),
   defineMetric("Write latency at the replica, p99", "write_latency_p99_ms", formatLatencyMs, (run) => run.writeP99, {
-    shown: "inFiles",
+    visibility: "inFiles",
   }),
   defineMetric("Time without a write quorum", "unavailable_seconds", formatMetricSeconds, (run) =>
     toSeconds(run.unavailable),
   ),
   defineMetric("Leader changes", "leader_changes", formatLeaderChanges, (run) => run.leaderChanges),
   defineMetric("Writes requested", "writes_requested", formatCount, ({ clients }) => clients.writes.requests, {
-    shown: "inFiles",
+    visibility: "inFiles",
   }),
   defineMetric("Writes acknowledged", "writes_acknowledged", formatCount, (run) => run.acknowledged),
   defineMetric(
@@ -198,7 +198,7 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
   defineMetric("Writes refused", "writes_failed", formatCount, (run) => run.failed),
   defineMetric("Writes skipped", "writes_skipped", formatCount, (run) => run.skipped),
   defineMetric("Reads and searches requested", "reads_and_searches_requested", formatCount, countReadRequests, {
-    shown: "inFiles",
+    visibility: "inFiles",
   }),
   defineMetric(
     "Longest read outage",

@@ -1,13 +1,13 @@
 /** Builds a comparison request from the user's choices in Compare. */
 
 import {
-  after,
-  between,
-  earlier,
-  later,
+  addTime,
   type Micros,
+  maxTime,
   micros,
+  minTime,
   seconds,
+  timeBetween,
   toSeconds,
   ZERO,
 } from "../../../../base/units.ts";
@@ -41,8 +41,8 @@ const MIN_FULL_SPAN_SECONDS = 60;
 /** Adds the whole seconds that a controller may take to replace a leader, so that the comparison shows the failover. */
 function extendByFailover(duration: Micros, { controller }: ClusterConfig): Micros {
   if (controller === undefined) return duration;
-  const failover = after(findControllerFailoverTime(controller), controller.demoteAfter);
-  return after(duration, seconds(Math.floor(toSeconds(failover))));
+  const failover = addTime(findControllerFailoverTime(controller), controller.demoteAfter);
+  return addTime(duration, seconds(Math.floor(toSeconds(failover))));
 }
 
 /** The open run as it was when the comparison began. */
@@ -68,7 +68,7 @@ function findStartTime(
   const faults = basis === "faults" ? findFaultPeriod(inputs) : undefined;
   // A leader that changes its in-sync set once in each loop needs that long to adopt a column's mode.
   const loop = controller?.inSyncChanges === "nextLoop" ? controller.pingInterval : ZERO;
-  return faults === undefined ? ZERO : later(ZERO, micros(faults.from - LEAD_IN_TIME - loop));
+  return faults === undefined ? ZERO : maxTime(ZERO, micros(faults.from - LEAD_IN_TIME - loop));
 }
 
 function findSpanCovering(length: Micros): SpanChoice {
@@ -77,13 +77,13 @@ function findSpanCovering(length: Micros): SpanChoice {
 
 /** The shortest length on offer that covers the whole run or its faults, if `basis` asks for them. */
 export function defaultComparisonSpan(openRun: OpenRun, basis: ComparisonBasis): SpanChoice {
-  if (basis === "beginning") return findSpanCovering(later(openRun.end, seconds(MIN_FULL_SPAN_SECONDS)));
+  if (basis === "beginning") return findSpanCovering(maxTime(openRun.end, seconds(MIN_FULL_SPAN_SECONDS)));
   const faults = basis === "faults" ? findFaultPeriod(openRun.inputs) : undefined;
   const length =
     faults === undefined
       ? DEFAULT_COMPARISON_SPAN
-      : between(findStartTime(openRun, "faults"), after(faults.to, MIN_TIME_AFTER_FAULT));
-  return findSpanCovering(earlier(extendByFailover(length, openRun.cluster), MAX_DEFAULT_FAULT_SPAN));
+      : timeBetween(findStartTime(openRun, "faults"), addTime(faults.to, MIN_TIME_AFTER_FAULT));
+  return findSpanCovering(minTime(extendByFailover(length, openRun.cluster), MAX_DEFAULT_FAULT_SPAN));
 }
 
 /** The request to compare the open run under several settings. */
@@ -95,7 +95,7 @@ export function buildSettingsComparison(
 ): ComparisonRequest {
   const from = findStartTime(openRun, basis);
   const since = basis !== "here" && from === ZERO ? "beginning" : "here";
-  return { kind: "settings", columns, inputs: openRun.inputs, since, from, to: after(from, seconds(Number(span))) };
+  return { kind: "settings", columns, inputs: openRun.inputs, since, from, to: addTime(from, seconds(Number(span))) };
 }
 
 /** The time of the first command that differs between two runs, or undefined if none does. */
@@ -104,7 +104,7 @@ export function findDivergenceTime(inputs: RunInputs, otherInputs: RunInputs): M
   const divergenceIndex =
     longer?.findIndex((command, index) => JSON.stringify(command) !== JSON.stringify(shorter?.[index])) ?? -1;
   const [a, b] = [longer?.[divergenceIndex], shorter?.[divergenceIndex]];
-  return a && earlier(a.at, b?.at ?? a.at);
+  return a && minTime(a.at, b?.at ?? a.at);
 }
 
 /** The request to compare the open run with a branch, from shortly before the two separate. */
@@ -115,7 +115,7 @@ export function buildBranchComparison(
   span: SpanChoice,
 ): ComparisonRequest {
   const divergedAt = findDivergenceTime(openRun.inputs, branch.inputs) ?? ZERO;
-  const from = later(ZERO, micros(divergedAt - LEAD_IN_TIME));
+  const from = maxTime(ZERO, micros(divergedAt - LEAD_IN_TIME));
   return {
     kind: "runs",
     runs: [
@@ -123,6 +123,6 @@ export function buildBranchComparison(
       { name: branch.name, inputs: branch.inputs },
     ],
     from,
-    to: after(from, seconds(Number(span))),
+    to: addTime(from, seconds(Number(span))),
   };
 }

@@ -2,12 +2,12 @@
 
 import { capitalize } from "../../../../base/formatText.ts";
 import { type Address, isClient, isReplica } from "../../../../base/ids.ts";
-import { between, type Micros, toMillis } from "../../../../base/units.ts";
+import { type Micros, timeBetween, toMillis } from "../../../../base/units.ts";
 import {
   acknowledgedNothing,
   type ComparedCase,
+  type ComparisonFigures,
   computeShare,
-  type Figures,
 } from "../../../../data/comparison/comparisonConcerns.ts";
 import { type Conclusion, concludeComparison } from "../../../../data/comparison/comparisonSummary.ts";
 import { dataLossRisk } from "../../../../data/comparison/dataLossRisk.ts";
@@ -88,7 +88,9 @@ const LONG_WAIT_MS = 1_000;
 
 /** True if the run acknowledged a write that was sent well before `from`. */
 function acknowledgedBacklog({ points }: ComparedRun, from: Micros): boolean {
-  return points.some(({ at, writeMs }) => writeMs !== null && writeMs - toMillis(between(from, at)) >= LONG_WAIT_MS);
+  return points.some(
+    ({ at, writeMs }) => writeMs !== null && writeMs - toMillis(timeBetween(from, at)) >= LONG_WAIT_MS,
+  );
 }
 
 /** Names the runs that acknowledged writes sent well before the comparison began. Empty if none did. */
@@ -165,14 +167,14 @@ export function concludeRuns(runs: readonly NamedRun[], request: ComparisonReque
  * The positions of the best runs on each measure that differs. A run that acknowledged nothing earns no mark for
  * losing nothing, nor does a run that failed many requests for the latency or freshness of the rest.
  */
-export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof Figures, readonly number[]> {
+export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof ComparisonFigures, readonly number[]> {
   const cases = runs.map(toComparedCase);
   return new Map(
-    findTradeOffs(cases).differences.map(({ measure, best, flattered }) => [
+    findTradeOffs(cases).differences.map(({ measure, bestCases, flatteredCases }) => [
       measure.key,
-      best
+      bestCases
         .filter((candidate) => measure.concern !== "Durability" || !acknowledgedNothing(candidate))
-        .filter((candidate) => !flattered.includes(candidate))
+        .filter((candidate) => !flatteredCases.includes(candidate))
         .map((entry) => cases.indexOf(entry)),
     ]),
   );
@@ -194,8 +196,8 @@ export function describeWhoLostWhat(runs: readonly NamedRun[]): string {
   if (idleCases.length > 0) sentences.push(`${listNames(idleCases)} acknowledged no writes at all.`);
   else if (outage !== undefined) {
     const { exceeds, format } = outage.measure;
-    const longest = Math.max(...outage.behind.map(({ writeOutage }) => writeOutage));
-    const worstCases = outage.behind.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
+    const longest = Math.max(...outage.worseCases.map(({ writeOutage }) => writeOutage));
+    const worstCases = outage.worseCases.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
     sentences.push(
       `${listNames(worstCases)} had a write outage of ${worstCases.length > 1 ? "up to " : ""}${format(longest)}.`,
     );

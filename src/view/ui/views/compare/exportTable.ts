@@ -82,7 +82,7 @@ export function tableAsMarkdown(
   const paragraphs = [notes, conclusion.verdict, findings.join("\n"), formatRunLinks(runs, request, page)];
   const header = [`Virtual seconds ${toSeconds(from)} to ${toSeconds(to)}`, ...runs.map(({ title }) => title)];
   const rows = [
-    ...COMPARISON_METRICS.map(({ name, words }) => [name, ...runs.map(({ run }) => words(run.measures))]),
+    ...COMPARISON_METRICS.map(({ name, format }) => [name, ...runs.map(({ run }) => format(run.measures))]),
     ...EXPORTED_SETTINGS.map(({ name, value }) => [
       name,
       ...runs.map(({ run }) => String(value(run.settings) ?? NOT_MEASURED)),

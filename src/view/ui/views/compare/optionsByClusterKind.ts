@@ -19,11 +19,11 @@ interface ClusterKindOptions {
   /** Explanations of measures that are needed only for this cluster type. */
   readonly notes: readonly string[];
   /** A note about columns with the other cluster type, when the open run is of this kind. */
-  readonly others: string;
+  readonly otherKindNote: string;
   /** What to call the target of a command aimed at "the leader". */
-  readonly struck: string;
+  readonly targetName: string;
   /** Introduces the list of replicas that such a command hit in the other runs. */
-  readonly struckElsewhere: (allHaveLeaders: boolean) => string;
+  readonly introduceOtherTargets: (allHaveLeaders: boolean) => string;
 }
 
 /** The whole numbers from 1 to `last`. */
@@ -60,9 +60,9 @@ export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKin
     policy: ({ readPolicy }) => readPolicy,
     reads: policyChoices,
     notes: [],
-    others: "Leaderless is a separate cluster, simulated from the start. ",
-    struck: "the leader",
-    struckElsewhere: (allHaveLeaders) =>
+    otherKindNote: "Leaderless is a separate cluster, simulated from the start. ",
+    targetName: "the leader",
+    introduceOtherTargets: (allHaveLeaders) =>
       `Faults aimed at the leader hit whichever replica leads${allHaveLeaders ? "" : " (in a leaderless run, the current run’s leader)"}. These hit different replicas:`,
   },
   leaderless: {
@@ -76,9 +76,9 @@ export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKin
     notes: [
       "Without a leader, a write is lost when no disk holds it or a version that supersedes it. A replica’s lag is how long it has been missing a version, and its queue is the number of items it is missing. A client avoids a replica that is down, but occasionally tries it again. Such a write has an unknown outcome, even though other replicas could have accepted it.",
     ],
-    others: "The leader-based modes are separate clusters, simulated from the start. ",
-    struck: "one replica",
-    struckElsewhere: () =>
+    otherKindNote: "The leader-based modes are separate clusters, simulated from the start. ",
+    targetName: "one replica",
+    introduceOtherTargets: () =>
       "In modes with a leader, the fault hits the leader instead of the replica that it hits in the current run:",
   },
 };

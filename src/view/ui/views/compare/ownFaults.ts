@@ -2,7 +2,7 @@
 import { formatCount, formatList } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { groupBy } from "../../../../base/groupBy.ts";
-import { later, type Micros } from "../../../../base/units.ts";
+import { type Micros, maxTime } from "../../../../base/units.ts";
 import type { Command, SelectorCommand, TimedCommand } from "../../../../model/protocol/commands.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
 import { findFault } from "../../../../model/protocol/faults/faultTable.ts";
@@ -60,7 +60,7 @@ export function findFaultPeriod(inputs: RunInputs): ComparedSpan | undefined {
   const faults = listFaults(inputs);
   const [first, last] = [faults[0], faults.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  return { from: first.at, to: later(last.at, inputs.commands.findLast(isRepair)?.at ?? last.at) };
+  return { from: first.at, to: maxTime(last.at, inputs.commands.findLast(isRepair)?.at ?? last.at) };
 }
 
 /** True if a compared run has a fault before the comparison ends. An earlier fault counts, since it may still last. */

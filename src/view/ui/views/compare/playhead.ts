@@ -12,7 +12,7 @@ const PANEL_UPDATE_INTERVAL_MS = 100;
 export interface PlayheadOptions {
   readonly span: ComparedSpan;
   /** Computes each run's frame at the given time. */
-  readonly pictures: (at: Micros, motion: ComparisonPlayback) => Promise<PerColumn<Frame>>;
+  readonly computeFrames: (at: Micros, motion: ComparisonPlayback) => Promise<PerColumn<Frame>>;
   readonly onProblem: (error: unknown) => void;
 }
 
@@ -105,12 +105,12 @@ export class Playhead {
   }
 
   /** Deletes the frames, because they belong to columns that have been replaced. */
-  forget(): void {
+  clearFrames(): void {
     this.#frames = [];
   }
 
   /** Requests the frames for the current time. */
-  begin(): void {
+  requestFrames(): void {
     this.#requestFrames();
   }
 
@@ -147,7 +147,7 @@ export class Playhead {
     try {
       while (this.#isStale) {
         this.#isStale = false;
-        this.#frames = await this.#options.pictures(this.#at, { playing: this.#isPlaying, rate: this.#rate });
+        this.#frames = await this.#options.computeFrames(this.#at, { isPlaying: this.#isPlaying, rate: this.#rate });
         for (const listener of this.#drawListeners) listener();
       }
     } catch (error) {

@@ -10,12 +10,12 @@ import type { RunInputs } from "../../../../model/protocol/session.ts";
 export function buildRunLink(page: string, inputs: RunInputs, span: ComparedSpan): string | undefined {
   const content = contentToShare({
     inputs,
-    place: { at: span.from, events: undefined, hash: undefined },
+    moment: { at: span.from, events: undefined, hash: undefined },
     speed: 1,
-    playing: false,
+    isPlaying: false,
     lesson: undefined,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
   });

@@ -18,7 +18,7 @@ const NO_SELECTION: StageUiState = {
   message: undefined,
   scope: "plain",
   focusStops: { replica: 0, link: "", client: 0 },
-  threatened: new Set(),
+  linksToSever: new Set(),
   readsLogs: false,
 };
 
@@ -35,14 +35,17 @@ const ARIA_LABEL_INTERVAL_MS = 500;
 
 /** The state of all replicas in words, such as "r1 leads term 2, r2 follows and r3 is down". */
 function describeReplicas(frame: Frame): string {
-  const descriptions = withCurrentMembers(frame).replicas.map(({ replicaId, alive, status, peer, membership }) => {
-    const name = nameOf(replicaId);
-    if (membership === "removed") return `${name} was removed`;
-    if (!alive) return `${name} is down`;
-    if (peer !== undefined) return `${name} is missing ${peer.lacks === 0 ? "nothing" : plural(peer.lacks, "item")}`;
-    if (status.role === "leader") return `${name} is leader in term ${status.currentTerm}`;
-    return status.role === "follower" ? `${name} is a follower` : `${name} is a candidate`;
-  });
+  const descriptions = withCurrentMembers(frame).replicas.map(
+    ({ replicaId, alive, status, leaderless, membership }) => {
+      const name = nameOf(replicaId);
+      if (membership === "removed") return `${name} was removed`;
+      if (!alive) return `${name} is down`;
+      if (leaderless !== undefined)
+        return `${name} is missing ${leaderless.staleItemCount === 0 ? "nothing" : plural(leaderless.staleItemCount, "item")}`;
+      if (status.role === "leader") return `${name} is leader in term ${status.currentTerm}`;
+      return status.role === "follower" ? `${name} is a follower` : `${name} is a candidate`;
+    },
+  );
   return frame.controller
     ? `${formatList(descriptions)}; ${describeController(frame.controller)}`
     : formatList(descriptions);
@@ -86,7 +89,7 @@ export class SmallStage {
     container.replaceChildren(stage, this.#placeholder);
     this.#figure = new ClusterFigure(surface, canvas, LAZY_STAGE_FEATURES);
     this.#stage = stage;
-    this.#surface = new CanvasSurface(stage, () => this.#draw(), { usual: FALLBACK_SIZE, mostResolution: 2 });
+    this.#surface = new CanvasSurface(stage, () => this.#draw(), { fallbackSize: FALLBACK_SIZE, maxPixelRatio: 2 });
   }
 
   /** Draws a frame, and updates the name for screen readers. */
@@ -95,7 +98,7 @@ export class SmallStage {
     this.#draw();
     this.#placeholder.remove();
     const now = performance.now();
-    if (frame.playing && now - this.#nameUpdatedAt < ARIA_LABEL_INTERVAL_MS) return;
+    if (frame.isPlaying && now - this.#nameUpdatedAt < ARIA_LABEL_INTERVAL_MS) return;
     this.#nameUpdatedAt = now;
     this.#container.setAttribute("aria-label", `${this.#title}: ${describeReplicas(frame)}`);
   }
@@ -107,10 +110,10 @@ export class SmallStage {
 
   #draw(): void {
     if (this.#frame === undefined) return;
-    const { size, palette, resolution, isStill } = this.#surface;
+    const { size, palette, resolution, reducesMotion } = this.#surface;
     const isTiny = size.width < TINY_WIDTH_PX;
     this.#stage.toggleAttribute("data-tiny", isTiny);
-    const view = { size, palette, resolution, isStill, isTouch: false, realNow: performance.now() };
+    const view = { size, palette, resolution, reducesMotion, isTouch: false, realNow: performance.now() };
     this.#figure.draw(isTiny ? { ...this.#frame, clients: [] } : this.#frame, view, NO_SELECTION);
   }
 }

@@ -13,7 +13,7 @@ import { Playhead } from "./playhead.ts";
 
 /** The results of a comparison, of which some may still be missing. */
 export interface ComparisonResults {
-  readonly order: ComparisonRequest;
+  readonly request: ComparisonRequest;
   /** The run of each column; undefined while it is being computed. */
   readonly runs: PerColumn<ComparedRun>;
   readonly playhead: Playhead;
@@ -21,19 +21,19 @@ export interface ComparisonResults {
 
 /** The progress of a comparison. `share` is the computed part of it, from 0 to 1. */
 export type ComparisonState =
-  /** `found` has the results of the previous request that are still valid. */
-  | { readonly kind: "computing"; readonly share: number; readonly found: ComparisonResults | undefined }
+  /** `results` has the results of the previous request that are still valid. */
+  | { readonly kind: "computing"; readonly share: number; readonly results: ComparisonResults | undefined }
   | { readonly kind: "cancelled" }
   | { readonly kind: "failed"; readonly message: string }
-  | { readonly kind: "done"; readonly found: ComparisonResults };
+  | { readonly kind: "done"; readonly results: ComparisonResults };
 
-const INITIAL_STATE: ComparisonState = { kind: "computing", share: 0, found: undefined };
+const INITIAL_STATE: ComparisonState = { kind: "computing", share: 0, results: undefined };
 
 /** A comparison worker and its latest request. */
 interface ComparisonWorker {
   readonly comparison: RunComparison;
   readonly playhead: Playhead;
-  order: ComparisonRequest;
+  request: ComparisonRequest;
 }
 
 function differOnlyInColumns(a: ComparisonRequest, b: ComparisonRequest): boolean {
@@ -67,30 +67,30 @@ export function useRunComparison(request: ComparisonRequest | undefined) {
     };
     const begin = (): ComparisonWorker => {
       const comparison = openComparison(request);
-      const pictures: RunComparison["pictures"] = (at, motion) => comparison.pictures(at, motion);
+      const computeFrames: RunComparison["pictures"] = (at, motion) => comparison.pictures(at, motion);
       const onProblem = (error: unknown) => fail(comparison, error);
-      return { comparison, order: request, playhead: new Playhead({ span: request, pictures, onProblem }) };
+      return { comparison, request, playhead: new Playhead({ span: request, computeFrames, onProblem }) };
     };
     const readResults = async (thread: ComparisonWorker): Promise<ComparisonResults | undefined> => {
-      if (thread.order === request || request.kind !== "settings") return undefined;
-      thread.order = request;
+      if (thread.request === request || request.kind !== "settings") return undefined;
+      thread.request = request;
       const runs = await thread.comparison.choose(request.columns);
-      thread.playhead.forget();
-      return runs.some((run) => run !== undefined) ? { order: request, runs, playhead: thread.playhead } : undefined;
+      thread.playhead.clearFrames();
+      return runs.some((run) => run !== undefined) ? { request, runs, playhead: thread.playhead } : undefined;
     };
     const compute = async (thread: ComparisonWorker) => {
       const results = await readResults(thread);
       for (let share = 0; !isOver; ) {
-        setState({ kind: "computing", share, found: results });
+        setState({ kind: "computing", share, results });
         const progress = await thread.comparison.advance();
         if (isOver) return;
         const { result: runs } = progress;
         if (runs !== undefined)
-          return setState({ kind: "done", found: { order: request, runs, playhead: thread.playhead } });
-        share = progress.share;
+          return setState({ kind: "done", results: { request, runs, playhead: thread.playhead } });
+        share = progress.fractionDone;
       }
     };
-    if (workerRef.current !== undefined && !differOnlyInColumns(workerRef.current.order, request)) close();
+    if (workerRef.current !== undefined && !differOnlyInColumns(workerRef.current.request, request)) close();
     workerRef.current ??= begin();
     const { current: thread } = workerRef;
     compute(thread).catch((error: unknown) => fail(thread.comparison, error));
@@ -103,5 +103,5 @@ export function useRunComparison(request: ComparisonRequest | undefined) {
     setState({ kind: "cancelled" });
   }, []);
   const retry = useCallback(() => setCancelled(false), []);
-  return { state, cancel, again: retry };
+  return { state, cancel, retry };
 }

@@ -44,7 +44,7 @@ function useFocusOnMount() {
   return viewRef;
 }
 
-function ConflictingVersions({ compared: { conflict, sides, hues, prices } }: { readonly compared: ConflictContext }) {
+function ConflictingVersions({ context: { conflict, sides, hues, prices } }: { readonly context: ConflictContext }) {
   const payloads = conflict.texts.map(({ payload }) => payload);
   const hasTwoPrices = new Set(payloads.map((payload) => payload.kind === "product" && payload.priceCents)).size > 1;
   return (
@@ -83,7 +83,7 @@ function ConflictingVersions({ compared: { conflict, sides, hues, prices } }: { 
 function buildConflictContext(
   conflict: ItemConflict,
   { cluster, workload }: RunConfig,
-  asked: string | undefined,
+  query: string | undefined,
 ): ConflictContext {
   const writers = conflict.texts.map(({ writer }) => writer);
   const hues = writers.map((writer) => coordinatorHue(writer, cluster));
@@ -93,14 +93,20 @@ function buildConflictContext(
     hues,
     prices: findConflictPrices(conflict.texts),
     workload,
-    asked,
+    query,
   };
 }
 
 /** During a partition, the prompt also offers to heal it, because conflicts are resolved only afterwards. */
-function ChooseRulePrompt({ isCut, hasEnded }: { readonly isCut: boolean; readonly hasEnded: boolean }) {
+function ChooseRulePrompt({
+  isDisconnected,
+  hasEnded,
+}: {
+  readonly isDisconnected: boolean;
+  readonly hasEnded: boolean;
+}) {
   const services = useServices();
-  if (!isCut)
+  if (!isDisconnected)
     return (
       <p className="pad-y-1 large quiet">
         {hasEnded ? "The partition has healed. Choose a conflict rule" : "Choose a conflict rule"}, or{" "}
@@ -115,13 +121,15 @@ function ChooseRulePrompt({ isCut, hasEnded }: { readonly isCut: boolean; readon
   );
 }
 
-function Columns({ compared, config }: { readonly compared: ConflictContext; readonly config: RunConfig }) {
+function Columns({ context, config }: { readonly context: ConflictContext; readonly config: RunConfig }) {
   const services = useServices();
   const clients = useView((state) => state.clients);
-  const second = useView((state) => state.embedding?.second);
+  const second = useView((state) => state.embedding?.secondModelClients);
   const canReembed = useView((state) => selectSupports(state, "reembedding"));
-  const hasBeginning = useView(({ conflict, cuts }) => conflict?.since !== undefined && cuts.length === 0);
-  const { conflict, sides } = compared;
+  const hasBeginning = useView(
+    ({ conflict, disconnectedLinks }) => conflict?.since !== undefined && disconnectedLinks.length === 0,
+  );
+  const { conflict, sides } = context;
   const currentRule = leaderlessConfigOf(config.cluster).conflictRule;
   const [earlier, later] = conflict.texts;
   const region = config.cluster.regions.find(
@@ -142,9 +150,9 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
       <RuleColumn
         key={rule}
         outcome={outcome}
-        number={index + 1}
+        digit={index + 1}
         isChosen={rule === currentRule}
-        compared={compared}
+        context={context}
         onChoose={() => void setConflictRule(services, rule)}
         onNewer={canBeNewer ? onNewer : undefined}
       />
@@ -162,8 +170,8 @@ function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }
   const services = useServices();
   // The demonstration's product may belong to another shard.
   const canShow = useView(
-    ({ config, cuts, sharded }) =>
-      config?.workload.dataset === "products" && cuts.length === 0 && sharded === undefined,
+    ({ config, disconnectedLinks, sharded }) =>
+      config?.workload.dataset === "products" && disconnectedLinks.length === 0 && sharded === undefined,
   );
   if (conflicts === undefined) return <p className="pad-y-1 large quiet">Reading the disks…</p>;
   return (
@@ -182,8 +190,8 @@ function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }
 
 function formatTitle(conflicts: Conflicts | undefined): string {
   if (conflicts === undefined) return "Which version wins?";
-  if (conflicts.shown === undefined) return "There are no conflicts.";
-  return `One ${findCommonNoun(conflicts.shown.texts.map(({ payload }) => payload))}, ${describeConflictKind(conflicts.shown)}.`;
+  if (conflicts.selected === undefined) return "There are no conflicts.";
+  return `One ${findCommonNoun(conflicts.selected.texts.map(({ payload }) => payload))}, ${describeConflictKind(conflicts.selected)}.`;
 }
 
 export default function ConflictRulesView() {
@@ -191,12 +199,12 @@ export default function ConflictRulesView() {
   const viewRef = useFocusOnMount();
   const [item, setItem] = useState<string>();
   // During a partition, the followed item takes over as soon as it has a conflict.
-  const followedId = useView(({ followed, cuts }) =>
-    cuts.length > 0 && followed?.conflict.length === 0 ? undefined : followed?.id,
+  const followedId = useView(({ followedItem, disconnectedLinks }) =>
+    disconnectedLinks.length > 0 && followedItem?.conflict.length === 0 ? undefined : followedItem?.id,
   );
   const conflicts = useConflicts(item ?? followedId);
   const config = useView((state) => state.config);
-  const isDisconnected = useView(({ cuts }) => cuts.length > 0);
+  const isDisconnected = useView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
   const endedAt = useView((state) => state.conflict?.at);
   const { store } = services;
   useEffect(() => store.getState().conflictSeen(endedAt), [store, endedAt]);
@@ -206,7 +214,7 @@ export default function ConflictRulesView() {
     if (rule !== undefined) void setConflictRule(services, rule);
     return rule !== undefined;
   });
-  const conflict = conflicts?.shown;
+  const conflict = conflicts?.selected;
   const context =
     conflict === undefined || config === undefined ? undefined : buildConflictContext(conflict, config, queryLabel);
   return (
@@ -226,14 +234,14 @@ export default function ConflictRulesView() {
           {context === undefined ? (
             <EmptyState conflicts={conflicts} />
           ) : (
-            <ChooseRulePrompt isCut={isDisconnected} hasEnded={endedAt !== undefined} />
+            <ChooseRulePrompt isDisconnected={isDisconnected} hasEnded={endedAt !== undefined} />
           )}
           {context === undefined || context.prices || config?.cluster.searchIndex === undefined ? null : (
             <p className="small quiet">{describeIndexCaveat(config.cluster.searchIndex)}</p>
           )}
           {conflict === undefined || conflicts === undefined || conflicts.items.length < 2 ? null : (
             <SelectField
-              row
+              isInline
               label={`One of ${conflicts.items.length} conflicts`}
               value={conflict.id}
               choices={conflicts.items.map(({ id, title }) => ({
@@ -244,9 +252,9 @@ export default function ConflictRulesView() {
             />
           )}
         </div>
-        {context === undefined ? null : <ConflictingVersions compared={context} />}
+        {context === undefined ? null : <ConflictingVersions context={context} />}
       </header>
-      {context === undefined || config === undefined ? null : <Columns compared={context} config={config} />}
+      {context === undefined || config === undefined ? null : <Columns context={context} config={config} />}
     </section>
   );
 }

@@ -3,10 +3,10 @@ import { Search, X } from "lucide-react";
 import type { WorkloadConfig } from "../../../../model/protocol/config/config.ts";
 import type { ItemConflict, RuleOutcome } from "../../../../model/protocol/leaderless/conflict.ts";
 import {
-  decidesByModel,
   describeEmbeddingModel,
   describePriceOutcome,
   describeRuleOutcome,
+  doesModelRuleDiffer,
   explainSameAsLastWriteWins,
   findConflictTextIndex,
   findRankInAnswer,
@@ -27,23 +27,23 @@ export interface ConflictContext {
   readonly prices: ConflictPrices | undefined;
   readonly workload: WorkloadConfig;
   /** The user's last search query. */
-  readonly asked: string | undefined;
+  readonly query: string | undefined;
 }
 
-function formatRowSuffix({ text, place }: ConflictResultRow, sides: readonly string[]): string {
-  if (place === undefined) return "not found";
+function formatRowSuffix({ text, rank }: ConflictResultRow, sides: readonly string[]): string {
+  if (rank === undefined) return "not found";
   return text === "mix" ? "merged" : text === undefined ? "" : (sides[text] ?? "");
 }
 
 function Row({
   row,
-  compared: { sides, hues },
+  context: { sides, hues },
 }: {
   readonly row: ConflictResultRow;
-  readonly compared: ConflictContext;
+  readonly context: ConflictContext;
 }) {
-  const { place, payload, text, isByChance } = row;
-  const isMissing = place === undefined;
+  const { rank, payload, text, isAccidental } = row;
+  const isMissing = rank === undefined;
   const className = isMissing ? "marked lost strong" : text === undefined ? "quiet" : "frame raised strong";
   const Name = isMissing ? "del" : "span";
   return (
@@ -52,18 +52,18 @@ function Row({
       data-mark={isMissing ? "lost" : undefined}
       data-absent={isMissing ? "" : undefined}
     >
-      {place ?? <X size="1em" strokeWidth={3} aria-hidden="true" />}
+      {rank ?? <X size="1em" strokeWidth={3} aria-hidden="true" />}
       <VersionIcon payload={payload} hues={text === undefined ? [] : text === "mix" ? hues : [hues[text] ?? 0]} />
       <Name className="one-line grow narrow">{payload.name}</Name>
       <span className="small plain fixed">
-        {isByChance && text === undefined ? "by chance" : formatRowSuffix(row, sides)}
+        {isAccidental && text === undefined ? "by chance" : formatRowSuffix(row, sides)}
       </span>
     </li>
   );
 }
 
-function Answers({ outcome, compared }: { readonly outcome: RuleOutcome; readonly compared: ConflictContext }) {
-  const { conflict, sides } = compared;
+function Answers({ outcome, context }: { readonly outcome: RuleOutcome; readonly context: ConflictContext }) {
+  const { conflict, sides } = context;
   const payloads = conflict.texts.map(({ payload }) => payload);
   return payloads.map((payload, index) => {
     const text = stripSharedSentences(payload, payloads);
@@ -76,7 +76,7 @@ function Answers({ outcome, compared }: { readonly outcome: RuleOutcome; readonl
         </p>
         <ol className="rows one-column gap-1 grow digits">
           {selectResultRows(conflict, outcome, index).map((row) => (
-            <Row key={row.place ?? "gone"} row={row} compared={compared} />
+            <Row key={row.rank ?? "gone"} row={row} context={context} />
           ))}
         </ol>
       </div>
@@ -85,12 +85,12 @@ function Answers({ outcome, compared }: { readonly outcome: RuleOutcome; readonl
 }
 
 /** Replaces the searches if both versions have the same text, which every rule finds equally well. */
-function Prices({ outcome, compared }: { readonly outcome: RuleOutcome; readonly compared: ConflictContext }) {
-  const { conflict, sides, hues, prices } = compared;
+function Prices({ outcome, context }: { readonly outcome: RuleOutcome; readonly context: ConflictContext }) {
+  const { conflict, sides, hues, prices } = context;
   return (
     <ul className="rows one-column gap-1 digits">
       {conflict.texts.map(({ payload }, index) => {
-        const isKept = outcome.shown.some((item) => findConflictTextIndex(conflict, item) === index);
+        const isKept = outcome.visibleItems.some((item) => findConflictTextIndex(conflict, item) === index);
         const Price = isKept ? "span" : "del";
         return (
           <li key={prices?.[index]} className={`row round pad-x-2 pad-y-2 ${isKept ? "frame raised strong" : "quiet"}`}>
@@ -106,13 +106,13 @@ function Prices({ outcome, compared }: { readonly outcome: RuleOutcome; readonly
 
 /** The embedding model of each text. If both have the same one, a button gives the earlier text a newer model. */
 function SameModel({
-  compared,
+  context,
   onNewer,
 }: {
-  readonly compared: ConflictContext;
+  readonly context: ConflictContext;
   readonly onNewer: (() => void) | undefined;
 }) {
-  const { conflict, sides, hues, workload } = compared;
+  const { conflict, sides, hues, workload } = context;
   return (
     <div className="gap-4 rows starts">
       <ul className="rows one-column gap-1 wide">
@@ -137,29 +137,29 @@ function SameModel({
 interface RuleColumnProps {
   readonly outcome: RuleOutcome;
   /** The digit key that selects this rule. */
-  readonly number: number;
+  readonly digit: number;
   readonly isChosen: boolean;
-  readonly compared: ConflictContext;
+  readonly context: ConflictContext;
   readonly onChoose: () => void;
   /** Gives the earlier text a newer embedding model; undefined when that is impossible. */
   readonly onNewer: (() => void) | undefined;
 }
 
 /** Clicking anywhere in the column selects the rule. */
-export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNewer }: RuleColumnProps) {
-  const { conflict, sides, prices, asked } = compared;
-  const { rule, own, isMixed } = outcome;
+export function RuleColumn({ outcome, digit, isChosen, context, onChoose, onNewer }: RuleColumnProps) {
+  const { conflict, sides, prices, query } = context;
+  const { rule, userResult, isMixed } = outcome;
   // Mention the user's search only if it finds the item under at least one rule.
   const isRelated = conflict.outcomes.some(
-    (candidate) => findRankInAnswer(candidate.own ?? [], conflict.id) !== undefined,
+    (candidate) => findRankInAnswer(candidate.userResult ?? [], conflict.id) !== undefined,
   );
-  const isSame = prices === undefined && rule === "newestModel" && !decidesByModel(conflict);
+  const isSame = prices === undefined && rule === "newestModel" && !doesModelRuleDiffer(conflict);
   const Results = prices === undefined ? Answers : Prices;
   const conclusion =
     prices === undefined
       ? describeRuleOutcome(conflict, outcome, sides)
       : describePriceOutcome(conflict, outcome, prices);
-  const rank = own === undefined ? undefined : findRankInAnswer(own, conflict.id);
+  const rank = userResult === undefined ? undefined : findRankInAnswer(userResult, conflict.id);
   return (
     <article className="rule ringed box column gap-3 relative pad-y-3 pad-x-3" data-chosen={isChosen ? "" : undefined}>
       <h3 className="rule-title">
@@ -169,14 +169,14 @@ export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNe
           aria-pressed={isChosen}
           onClick={onChoose}
         >
-          {formatConflictRuleTitle(rule, conflict.versions.length)} <kbd>{number}</kbd>
+          {formatConflictRuleTitle(rule, conflict.versions.length)} <kbd>{digit}</kbd>
         </button>
       </h3>
-      {isSame ? <SameModel compared={compared} onNewer={onNewer} /> : <Results outcome={outcome} compared={compared} />}
+      {isSame ? <SameModel context={context} onNewer={onNewer} /> : <Results outcome={outcome} context={context} />}
       <div className="rule-end">
-        {!isRelated || prices || asked === undefined ? null : (
+        {!isRelated || prices || query === undefined ? null : (
           <p className="small quiet">
-            Your search “{asked}”: {rank === undefined ? "not found" : `rank ${rank}`}
+            Your search “{query}”: {rank === undefined ? "not found" : `rank ${rank}`}
           </p>
         )}
         <p className="large strong balanced">{isSame ? "So the later write wins." : conclusion}</p>

@@ -11,12 +11,12 @@ const MAX_VISIBLE_ROWS = 3;
 /** An item that the search found, or a placeholder for a version that it missed. */
 export interface ConflictResultRow {
   /** Position in the answer, from 1; undefined for a text that was not found. */
-  readonly place: number | undefined;
+  readonly rank: number | undefined;
   readonly payload: ItemPayload;
   /** Index into `conflict.texts`, "mix" for the average of the versions, or undefined for an unrelated item. */
   readonly text: number | "mix" | undefined;
   /** True when the item was found only because embeddings of two different models were compared. */
-  readonly isByChance: boolean;
+  readonly isAccidental: boolean;
 }
 
 /** The rows to show for a search that uses `conflict.texts[at]` as its query. */
@@ -27,10 +27,10 @@ export function selectResultRows(
 ): readonly ConflictResultRow[] {
   const answer = outcome.answers[textIndex] ?? [];
   const rowOf = (item: FoundItem, rank: number): ConflictResultRow => ({
-    place: rank + 1,
+    rank: rank + 1,
     payload: item.payload,
     text: item.id !== conflict.id ? undefined : outcome.isMixed ? "mix" : findConflictTextIndex(conflict, item),
-    isByChance: item.isByChance,
+    isAccidental: item.isCrossModelMatch,
   });
   const rows = answer.map(rowOf);
   const rank = findRankInAnswer(answer, conflict.id);
@@ -38,7 +38,7 @@ export function selectResultRows(
   // A surviving version would rank first for its own text, so the placeholder for a missing version goes first.
   if (rank === undefined && missingText !== undefined) {
     return [
-      { place: undefined, payload: missingText.payload, text: textIndex, isByChance: false },
+      { rank: undefined, payload: missingText.payload, text: textIndex, isAccidental: false },
       ...rows.slice(0, MAX_VISIBLE_ROWS - 1),
     ];
   }

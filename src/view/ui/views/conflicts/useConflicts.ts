@@ -22,24 +22,26 @@ export function useConflicts(chosenId: string | undefined): AnsweredConflicts | 
   const [conflicts, setConflicts] = useState<AnsweredConflicts>();
   const query = useView((state) => state.query.vector);
   const queryLabel = useView(({ query }) => (query.vector === undefined ? undefined : query.label));
-  const at = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.at));
-  const narratedId = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
-  const isPartitioned = useView(({ cuts }) => cuts.length > 0);
+  const at = useView(({ conflict, disconnectedLinks }) => (disconnectedLinks.length > 0 ? undefined : conflict?.at));
+  const narratedId = useView(({ conflict, disconnectedLinks }) =>
+    disconnectedLinks.length > 0 ? undefined : conflict?.id,
+  );
+  const isPartitioned = useView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
   const [rewindCount, setRewindCount] = useState(0);
-  const positionKey = useView(({ runId, travelled }) => `${runId} ${travelled.branch} ${rewindCount}`);
+  const positionKey = useView(({ runId, extent }) => `${runId} ${extent.branch} ${rewindCount}`);
   // biome-ignore lint/correctness/useExhaustiveDependencies(positionKey): another branch or an earlier time may have other texts.
   useEffect(() => {
     let answeredAt = Number.POSITIVE_INFINITY;
     const getNow = (): number => services.store.getState().virtualNow;
     const stop = pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
-      ask: () =>
+      runQuery: () =>
         getNow() < answeredAt
-          ? services.session.ask("conflicts", { at, id: chosenId, told: narratedId, query })
+          ? services.session.query("conflicts", { at, id: chosenId, preferredId: narratedId, query })
           : undefined,
       onAnswer: (answer) => {
         setConflicts({ ...answer, queryLabel });
-        answeredAt = answer.shown === undefined ? Number.POSITIVE_INFINITY : getNow();
+        answeredAt = answer.selected === undefined ? Number.POSITIVE_INFINITY : getNow();
         if (!isPartitioned) stop();
       },
       onProblem: (error) => {

@@ -63,7 +63,7 @@ function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): R
                 column={column}
                 trial={getWorstRun(result, foldedSide)}
                 side={foldedSide}
-                what={`the run for ${foldedSide}`}
+                targetName={`the run for ${foldedSide}`}
               />
             </div>
           </div>

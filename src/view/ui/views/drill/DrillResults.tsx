@@ -16,21 +16,21 @@ import { draftOfColumn, withCluster } from "./clusterList.ts";
 import { DrillNotes } from "./DrillNotes.tsx";
 import { DrillProgress } from "./DrillProgress.tsx";
 import { getDrillSession } from "./drillSession.ts";
-import type { Searches, Work } from "./drillState.ts";
+import type { Progress, Searches } from "./drillState.ts";
 import { Remedy } from "./Remedy.tsx";
 import { ResultsTable } from "./ResultsTable.tsx";
 
 interface DrillResultsProps {
-  readonly work: Work<DrillTable>;
+  readonly progress: Progress<DrillTable>;
   readonly searches: Searches;
   /** The stage's cluster, if it has changed since the user last saw the table. */
-  readonly offered: ClusterSetup | undefined;
+  readonly offeredSetup: ClusterSetup | undefined;
   readonly onOfferAnswered: () => void;
 }
 
-export function DrillResults({ work, searches, offered, onOfferAnswered }: DrillResultsProps): ReactNode {
+export function DrillResults({ progress, searches, offeredSetup, onOfferAnswered }: DrillResultsProps): ReactNode {
   const drill = getDrillSession(useServices());
-  const { value: table, status } = work;
+  const { value: table, status } = progress;
   const { columns } = table;
   const selected = useStore(drill.store, (state) => state.selected);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
@@ -85,18 +85,18 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
         </h2>
         <p className="drill-summary quiet">{detail}</p>
         {isPhone ? null : buttons}
-        <DrillProgress work={work} />
+        <DrillProgress progress={progress} />
       </div>
       <p className="only-read" role="status">
         {status === "complete" ? `The drill is complete. ${headline}` : ""}
       </p>
-      {offered === undefined ? null : (
+      {offeredSetup === undefined ? null : (
         <div className="buttons frame pad-y-2 pad-x-3">
           <p className="spreads">
-            The stage has a different cluster: {nameSetup(offered)}, {describeSetupSize(offered)}.
+            The stage has a different cluster: {nameSetup(offeredSetup)}, {describeSetupSize(offeredSetup)}.
           </p>
-          {canAdd ? <Button onClick={() => acceptOffer(columns.length, offered)}>Add it</Button> : null}
-          <Button onClick={() => acceptOffer(0, offered)}>
+          {canAdd ? <Button onClick={() => acceptOffer(columns.length, offeredSetup)}>Add it</Button> : null}
+          <Button onClick={() => acceptOffer(0, offeredSetup)}>
             {columns.length > 1 ? "Put it in the first column" : "Test it instead"}
           </Button>
           <Button kind="quiet" onClick={onOfferAnswered}>
@@ -110,7 +110,7 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
         data-aside={showsSidePanel ? "" : undefined}
         data-selected={selected === undefined ? undefined : ""}
       >
-        {showsRemedy ? <Remedy work={work} /> : null}
+        {showsRemedy ? <Remedy progress={progress} /> : null}
         <ResultsTable
           table={table}
           searches={searches}

@@ -66,9 +66,9 @@ export default function DrillView(): ReactNode {
         <h2 className="drill-headline bold">What happens to your cluster when something fails?</h2>
       ) : (
         <DrillResults
-          work={table}
+          progress={table}
           searches={searches}
-          offered={isKnown ? undefined : stageSetup}
+          offeredSetup={isKnown ? undefined : stageSetup}
           onOfferAnswered={noteAnswer}
         />
       )}

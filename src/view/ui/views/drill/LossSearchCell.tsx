@@ -7,25 +7,25 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { getDrillSession } from "./drillSession.ts";
-import type { Work } from "./drillState.ts";
+import type { Progress } from "./drillState.ts";
 import { WatchLabel } from "./WatchLabel.tsx";
 import { watchTrial } from "./watchTrial.ts";
 
 interface LossSearchCellProps {
   readonly id: string;
   readonly column: DrillColumn;
-  readonly work: Work<LossSearch> | undefined;
+  readonly progress: Progress<LossSearch> | undefined;
   readonly isWatchable: boolean;
 }
 
-function describeSearchProgress(work: Work<LossSearch>): string {
+function describeSearchProgress(work: Progress<LossSearch>): string {
   if (work.status === "failed") return `The search failed: ${work.error}`;
   if (work.status === "cancelled" && work.value.status === "searching") return describeCancelledSearch(work.value);
   return describeLossSearch(work.value);
 }
 
 /** Emphasises the number of steps, which starts the description of a found sequence. */
-function SearchText({ work }: { readonly work: Work<LossSearch> }): ReactNode {
+function SearchText({ work }: { readonly work: Progress<LossSearch> }): ReactNode {
   const text = describeSearchProgress(work);
   if (work.value.status !== "found") return <span className="quiet">{text}</span>;
   const split = text.indexOf(":") + 1;
@@ -37,12 +37,12 @@ function SearchText({ work }: { readonly work: Work<LossSearch> }): ReactNode {
   );
 }
 
-function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps): ReactNode {
+function SearchControls({ id, column, progress, isWatchable }: LossSearchCellProps): ReactNode {
   const services = useServices();
   const drill = getDrillSession(services);
   const columnSuffix = <span className="only-read">, {column.name}</span>;
-  if (work === undefined) return <Button onClick={() => drill.search(column, false)}>Find it{columnSuffix}</Button>;
-  const { status, value: search } = work;
+  if (progress === undefined) return <Button onClick={() => drill.search(column, false)}>Find it{columnSuffix}</Button>;
+  const { status, value: search } = progress;
   if (status === "running") {
     return (
       <LinkButton onPress={() => drill.cancelSearch(column)}>
@@ -85,26 +85,26 @@ function SearchControls({ id, column, work, isWatchable }: LossSearchCellProps):
 }
 
 export function LossSearchCell(props: LossSearchCellProps): ReactNode {
-  const { work, column } = props;
+  const { progress, column } = props;
   const cell = useRef<HTMLTableCellElement>(null);
   // Each status has its own buttons, so the focus must move on when the focused one is replaced.
   const hadFocus = cell.current?.contains(document.activeElement) === true;
   useLayoutEffect(() => {
     if (hadFocus && document.activeElement === document.body) cell.current?.querySelector("button")?.focus();
   });
-  const isFinished = work !== undefined && work.status !== "running";
+  const isFinished = progress !== undefined && progress.status !== "running";
   return (
     <td ref={cell} className="drill-plain">
-      {work?.status === "running" ? (
+      {progress?.status === "running" ? (
         <p>
-          <SearchText work={work} />
+          <SearchText work={progress} />
         </p>
       ) : null}
       <p role="status">
         {isFinished ? (
           <>
             <span className="only-read">{column.name}: </span>
-            <SearchText work={work} />
+            <SearchText work={progress} />
           </>
         ) : null}
       </p>

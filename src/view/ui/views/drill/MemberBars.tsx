@@ -6,7 +6,7 @@ import { TimeBar } from "./TimeBar.tsx";
 
 export function MemberBars({ searches }: { readonly searches: TrialSearches }): ReactNode {
   const noun = searches.scenario.shards === undefined ? "replica" : "machine";
-  const { axis, rows, ticks, others } = buildMemberChart(searches, noun);
+  const { axis, rows, ticks, omittedText } = buildMemberChart(searches, noun);
   return (
     <figure className="drill-members small" aria-label={`Each ${noun}’s answers, from the start of the failure`}>
       <dl className="drill-bars">
@@ -15,13 +15,13 @@ export function MemberBars({ searches }: { readonly searches: TrialSearches }): 
         ))}
       </dl>
       <div className="drill-ticks quiet" aria-hidden="true">
-        {ticks.map(({ share, text }) => (
-          <span key={text} style={{ left: `${100 * share}%` }}>
+        {ticks.map(({ fraction, text }) => (
+          <span key={text} style={{ left: `${100 * fraction}%` }}>
             {text}
           </span>
         ))}
       </div>
-      {others === undefined ? null : <p className="whole-row quiet">{others}</p>}
+      {omittedText === undefined ? null : <p className="whole-row quiet">{omittedText}</p>}
       {searches.onlyRealDiffer ? (
         <p className="whole-row quiet">The bars show the simulation. Real replicas may stay out of sync.</p>
       ) : null}

@@ -1,10 +1,10 @@
 /** One run's outage as a bar of its phases, and the times of its lost writes on the same axis. */
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { earlier, later } from "../../../../base/units.ts";
+import { maxTime, minTime } from "../../../../base/units.ts";
 import { formatPhase, listVisiblePhases, type TrialExplanation } from "../../../../drill/causeText.ts";
 import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
-import { type BarPart, measureShare } from "./barParts.ts";
+import { type BarPart, fractionOfAxis } from "./barParts.ts";
 import { TimeBar } from "./TimeBar.tsx";
 
 /** A narrower part has no room for its label, which then goes below the bar. */
@@ -16,11 +16,14 @@ function Bar({
   axis,
 }: {
   readonly title: string;
-  readonly parts: readonly Omit<BarPart, "textPlace">[];
+  readonly parts: readonly Omit<BarPart, "textPosition">[];
   readonly axis: TimeSpan;
 }): ReactNode {
   const placedParts = parts.map(
-    (part): BarPart => ({ ...part, textPlace: measureShare(part, axis) >= MIN_LABELLED_FRACTION ? "inside" : "below" }),
+    (part): BarPart => ({
+      ...part,
+      textPosition: fractionOfAxis(part, axis) >= MIN_LABELLED_FRACTION ? "inside" : "below",
+    }),
   );
   return (
     <TimeBar
@@ -50,7 +53,7 @@ export function PhaseBars({ explanation }: { readonly explanation: TrialExplanat
     }));
   const spans: readonly TimeSpan[] = [...outage, ...losses];
   if (spans.length === 0) return null;
-  const axis = spans.reduce((total, { from, to }) => ({ from: earlier(total.from, from), to: later(total.to, to) }));
+  const axis = spans.reduce((total, { from, to }) => ({ from: minTime(total.from, from), to: maxTime(total.to, to) }));
   return (
     <dl className="drill-bars small">
       {outage.length === 0 ? null : <Bar title="Outage" parts={outage} axis={axis} />}

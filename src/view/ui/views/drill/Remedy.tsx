@@ -9,10 +9,10 @@ import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { identifyCell } from "./cellSelection.ts";
 import { getDrillSession } from "./drillSession.ts";
-import { type SelectedCell, suggestionKey, type Work } from "./drillState.ts";
+import { type Progress, type SelectedCell, suggestionKey } from "./drillState.ts";
 import { SuggestionItem, SuggestionStatus } from "./SuggestionList.tsx";
 
-export function Remedy({ work: { status, value: table } }: { readonly work: Work<DrillTable> }): ReactNode {
+export function Remedy({ progress: { status, value: table } }: { readonly progress: Progress<DrillTable> }): ReactNode {
   const drill = getDrillSession(useServices());
   const [column, ...otherColumns] = table.columns;
   const search = useStore(drill.store, ({ suggestions, selected }) => {
@@ -62,7 +62,7 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
           {otherLosses && (
             <p className={otherLosses.remaining > 0 ? "small warning" : "small quiet"}>{otherLosses.text}</p>
           )}
-          {search && <SuggestionStatus work={search} column={column} purpose="remedy" />}
+          {search && <SuggestionStatus progress={search} column={column} purpose="remedy" />}
         </>
       )}
     </section>

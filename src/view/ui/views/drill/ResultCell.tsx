@@ -33,7 +33,7 @@ function Finding({ text }: { readonly text: string }): ReactNode {
   );
 }
 
-function WriteFigures({ text: { main, lost, gone, tone, brief } }: { readonly text: CellText }): ReactNode {
+function WriteFigures({ text: { main, lost, dataLoss, tone, brief } }: { readonly text: CellText }): ReactNode {
   const notes = brief?.notes ?? [];
   return (
     <span className="drill-figures">
@@ -42,7 +42,7 @@ function WriteFigures({ text: { main, lost, gone, tone, brief } }: { readonly te
         <Finding text={brief?.main ?? main} />
       </span>{" "}
       {lost === undefined ? null : <span className="strong lost">{lost}</span>}{" "}
-      {gone === undefined ? null : <span className="small strong lost">{gone}</span>}{" "}
+      {dataLoss === undefined ? null : <span className="small strong lost">{dataLoss}</span>}{" "}
       {notes.length === 0 ? null : <span className="small faint">{notes.join(" · ")}</span>}
     </span>
   );

@@ -83,8 +83,8 @@ export function ResultsTable({
               key={index}
               id={`drill-${index + 1}-lost-write`}
               column={column}
-              work={searches.get(searchKey(column))}
-              isWatchable={fitsStage(column.tested)}
+              progress={searches.get(searchKey(column))}
+              isWatchable={fitsStage(column.testedSetup)}
             />
           ))}
         </tr>

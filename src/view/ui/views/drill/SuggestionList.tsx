@@ -16,9 +16,9 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { identifyCell } from "./cellSelection.ts";
-import { findPlace, withCluster } from "./clusterList.ts";
+import { findColumnTarget, withCluster } from "./clusterList.ts";
 import { getDrillSession, type SuggestionPurpose } from "./drillSession.ts";
-import { type SelectedCell, suggestionKey, type Work } from "./drillState.ts";
+import { type Progress, type SelectedCell, suggestionKey } from "./drillState.ts";
 
 const BUTTON_LABELS = { existing: "Show its column", last: "Replace the last column", new: "Add as a column" } as const;
 const VERDICTS = { pending: "not tried yet", helps: "helps", noGain: "does not help here" } as const;
@@ -44,7 +44,7 @@ export function SuggestionItem({
   const { title, detail, plan, caveats } = suggestion.change;
   const [mainGain, ...otherGains] = describeGain(suggestion, selected.failure);
   const price = describePrice(suggestion);
-  const columnTarget = findPlace(columns, plan.setup);
+  const columnTarget = findColumnTarget(columns, plan.setup);
   const target = { ...selected, column: columnTarget.index };
   const compare = (): void => {
     flushSync(() => {
@@ -85,7 +85,7 @@ export function SuggestionItem({
   );
 }
 
-function describeStatus(work: Work<SuggestionSearch>): string {
+function describeStatus(work: Progress<SuggestionSearch>): string {
   const { suggestions, tried } = work.value;
   if (work.status === "failed") return `The search failed: ${work.error}`;
   if (work.status === "cancelled") return "The search was cancelled.";
@@ -95,19 +95,19 @@ function describeStatus(work: Work<SuggestionSearch>): string {
 }
 
 interface SuggestionStatusProps {
-  readonly work: Work<SuggestionSearch>;
+  readonly progress: Progress<SuggestionSearch>;
   readonly column: DrillColumn;
   readonly purpose: SuggestionPurpose;
 }
 
-export function SuggestionStatus({ work, column, purpose }: SuggestionStatusProps): ReactNode {
+export function SuggestionStatus({ progress, column, purpose }: SuggestionStatusProps): ReactNode {
   const drill = getDrillSession(useServices());
-  const { status } = work;
-  const { suggestions } = work.value;
+  const { status } = progress;
+  const { suggestions } = progress.value;
   return (
     <p className="small">
       <span role="status">
-        {describeStatus(work)}
+        {describeStatus(progress)}
         {status === "running" && hasManyShards(column) ? " With this many shards, that takes many minutes." : null}
         {status === "complete" && suggestions.length > 0 ? (
           <span className="only-read">Found {plural(suggestions.length, "change")}.</span>
@@ -146,7 +146,7 @@ export function SuggestionList({ table, column, selected }: SuggestionListProps)
           ))}
         </ul>
       )}
-      <SuggestionStatus work={work} column={column} purpose="selection" />
+      <SuggestionStatus progress={work} column={column} purpose="selection" />
       {status !== "complete" || tried.length === 0 ? null : (
         <details className="small quiet">
           <summary>

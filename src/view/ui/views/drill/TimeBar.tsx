@@ -1,7 +1,7 @@
 /** One titled bar whose parts lie on a time axis. It belongs in a `dl` of the class `drill-bars`. */
 import type { CSSProperties, ReactNode } from "react";
 import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
-import { type BarPart, measureShare } from "./barParts.ts";
+import { type BarPart, fractionOfAxis } from "./barParts.ts";
 
 interface TimeBarProps {
   readonly title: string;
@@ -13,8 +13,8 @@ interface TimeBarProps {
 
 export function TimeBar({ title, description, parts, axis }: TimeBarProps): ReactNode {
   const styleOf = (part: BarPart): CSSProperties => ({
-    marginLeft: `min(${100 * measureShare({ from: axis.from, to: part.from }, axis)}%, 100% - 3px)`,
-    width: `${100 * measureShare(part, axis)}%`,
+    marginLeft: `min(${100 * fractionOfAxis({ from: axis.from, to: part.from }, axis)}%, 100% - 3px)`,
+    width: `${100 * fractionOfAxis(part, axis)}%`,
   });
   return (
     <>
@@ -24,13 +24,13 @@ export function TimeBar({ title, description, parts, axis }: TimeBarProps): Reac
         <div className="drill-bar" aria-hidden="true">
           {parts.map((part) => (
             <span key={`${part.from} ${part.text}`} data-tone={part.tone} style={styleOf(part)}>
-              {part.textPlace === "inside" ? <span>{part.text}</span> : null}
+              {part.textPosition === "inside" ? <span>{part.text}</span> : null}
             </span>
           ))}
         </div>
         <div className="drill-key quiet" aria-hidden="true">
           {parts
-            .filter(({ textPlace }) => textPlace === "below")
+            .filter(({ textPosition }) => textPosition === "below")
             .map(({ from, tone, text }) => (
               <span key={`${from} ${text}`}>
                 <span data-tone={tone} /> {text}

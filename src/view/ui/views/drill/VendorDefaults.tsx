@@ -6,7 +6,7 @@ import { applyChange } from "../../../../drill/suggestions/applyChange.ts";
 import { compareWithDefaults } from "../../../../drill/vendorDefaults.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
-import { findPlace, withCluster } from "./clusterList.ts";
+import { findColumnTarget, withCluster } from "./clusterList.ts";
 import { getDrillSession } from "./drillSession.ts";
 
 export function VendorDefaults({ columns }: { readonly columns: readonly DrillColumn[] }): ReactNode {
@@ -18,7 +18,7 @@ export function VendorDefaults({ columns }: { readonly columns: readonly DrillCo
         const changedSetup = settings.length === 0 ? undefined : applyChange(setup, { settings });
         return {
           text: sentences.join(" "),
-          offer: changedSetup && { setup: changedSetup, ...findPlace(columns, changedSetup) },
+          offer: changedSetup && { setup: changedSetup, ...findColumnTarget(columns, changedSetup) },
         };
       }),
     [columns],

@@ -7,20 +7,20 @@ import { type CellWatchRequest, fitsStage, watchCell } from "./watchTrial.ts";
 
 interface WatchButtonProps extends CellWatchRequest {
   /** Such as "that run". The main button needs no such words. */
-  readonly what?: string;
+  readonly targetName?: string;
 }
 
-export function WatchButton({ what, ...request }: WatchButtonProps): ReactNode {
+export function WatchButton({ targetName, ...request }: WatchButtonProps): ReactNode {
   const services = useServices();
-  const isWatchable = fitsStage(request.column.tested);
+  const isWatchable = fitsStage(request.column.testedSetup);
   return (
     <Button
       id={request.id}
-      kind={what === undefined ? "main" : undefined}
+      kind={targetName === undefined ? "main" : undefined}
       onClick={() => void watchCell(services, request)}
     >
       <WatchLabel isWatchable={isWatchable} />
-      {what === undefined && isWatchable ? null : ` ${what ?? "the run"}`}
+      {targetName === undefined && isWatchable ? null : ` ${targetName ?? "the run"}`}
     </Button>
   );
 }

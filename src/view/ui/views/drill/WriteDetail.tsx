@@ -32,7 +32,13 @@ export function WriteDetail({ cellId, column, result, notes }: WriteDetailProps)
             <PhaseBars explanation={explanation} />
             {index === 0 ? null : (
               <div>
-                <WatchButton id={`${cellId}-other-run`} column={column} trial={trial} side="writes" what="that run" />
+                <WatchButton
+                  id={`${cellId}-other-run`}
+                  column={column}
+                  trial={trial}
+                  side="writes"
+                  targetName="that run"
+                />
               </div>
             )}
           </Fragment>

@@ -6,9 +6,9 @@ export interface BarPart extends TimeSpan {
   /** Selects a style in `cellDetail.css`. */
   readonly tone: string;
   /** Undefined if the text of another part already explains the tone. */
-  readonly textPlace: "inside" | "below" | undefined;
+  readonly textPosition: "inside" | "below" | undefined;
 }
 
-export function measureShare({ from, to }: TimeSpan, axis: TimeSpan): number {
+export function fractionOfAxis({ from, to }: TimeSpan, axis: TimeSpan): number {
   return (to - from) / Math.max(1, axis.to - axis.from);
 }

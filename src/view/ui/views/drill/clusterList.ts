@@ -31,13 +31,13 @@ interface ColumnTarget {
 }
 
 /** The column that has this cluster, or else a new one. A full table gives up its last column. */
-export function findPlace(columns: readonly DrillColumn[], setup: ClusterSetup): ColumnTarget {
-  const { tested } = planColumn({ name: "", setup });
+export function findColumnTarget(columns: readonly DrillColumn[], setup: ClusterSetup): ColumnTarget {
+  const { testedSetup } = planColumn({ name: "", setup });
   // One setup may spell out a value that the other takes from its preset, and a database can have several presets.
   const index = columns.findIndex(
     (column) =>
       presetOfSetup(column.setup)?.database === presetOfSetup(setup)?.database &&
-      deepEqual(configOfSetup(column.tested), configOfSetup(tested)),
+      deepEqual(configOfSetup(column.testedSetup), configOfSetup(testedSetup)),
   );
   if (index >= 0) return { kind: "existing", index };
   return columns.length < MAX_DRILL_CLUSTERS

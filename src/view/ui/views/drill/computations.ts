@@ -2,7 +2,7 @@
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { TrialRunner } from "../../../../drill/drillTypes.ts";
 import type { CachedTrials } from "./cachedTrials.ts";
-import type { Work } from "./drillState.ts";
+import type { Progress } from "./drillState.ts";
 
 /** The shortest time between two renders of a computation's progress. */
 const PROGRESS_INTERVAL_MS = 200;
@@ -11,7 +11,7 @@ export interface Computation<Value> {
   readonly initial: Value;
   /** Called again after a suspension, when the finished trials come from the cache. */
   readonly compute: (runner: TrialRunner, onProgress: (value: Value) => void) => Promise<Value>;
-  readonly publish: (work: Work<Value>) => void;
+  readonly publish: (work: Progress<Value>) => void;
 }
 
 interface PendingComputation {
@@ -73,7 +73,7 @@ export class Computations {
         publish({ status: "running", value });
       }, PROGRESS_INTERVAL_MS);
     };
-    const finish = (work: Work<Value>): void => {
+    const finish = (work: Progress<Value>): void => {
       if (controller.signal.aborted) return;
       this.#remove(id);
       publish(work);

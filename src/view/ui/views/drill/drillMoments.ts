@@ -1,5 +1,5 @@
 /** Lists the moments of a drill's run at which the large button stops. */
-import { after, earlier, type Micros, millis } from "../../../../base/units.ts";
+import { addTime, type Micros, millis, minTime } from "../../../../base/units.ts";
 import { parseDuration } from "../../../../data/formats/duration.ts";
 import type { ActionFile } from "../../../../data/scenarios/actions/actionSchema.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
@@ -105,7 +105,7 @@ export function listMoments(
     else Object.assign(lastGroup, { last: at }, rank > lastGroup.rank && { rank, phrase });
   }
   return merged.map(({ last, phrase }) => ({
-    at: earlier(after(last, EFFECT_DELAY), endsAt),
+    at: minTime(addTime(last, EFFECT_DELAY), endsAt),
     label: `Next: ${phrase}`,
   }));
 }

@@ -5,16 +5,16 @@ import type { DrillColumn, DrillTable, LossSearch } from "../../../../drill/dril
 import type { SuggestionSearch } from "../../../../drill/suggestions/suggestionTypes.ts";
 
 /** A computation and its result so far. */
-export type Work<Value> = { readonly value: Value } & (
+export type Progress<Value> = { readonly value: Value } & (
   | { readonly status: "running" | "cancelled" | "complete" }
   | { readonly status: "failed"; readonly error: string }
 );
 
 /** By `searchKey`, so that a search stays with its cluster when other columns change. */
-export type Searches = ReadonlyMap<string, Work<LossSearch>>;
+export type Searches = ReadonlyMap<string, Progress<LossSearch>>;
 
 /** By `suggestionKey`. Only the searches for the selected cell and for the remedy run, and finished ones stay with their cluster. */
-export type Suggestions = ReadonlyMap<string, Work<SuggestionSearch>>;
+export type Suggestions = ReadonlyMap<string, Progress<SuggestionSearch>>;
 
 export interface SelectedCell {
   /** An index into the table's columns. */
@@ -24,7 +24,7 @@ export interface SelectedCell {
 
 export interface DrillState {
   /** Undefined until the user has described a cluster. */
-  readonly table: Work<DrillTable> | undefined;
+  readonly table: Progress<DrillTable> | undefined;
   readonly searches: Searches;
   readonly suggestions: Suggestions;
   /** Always a cell of `table` whose failure applies. The cell may have no result yet. */
@@ -33,8 +33,8 @@ export interface DrillState {
   readonly answeredStageSetup?: string;
 }
 
-export function searchKey({ tested }: DrillColumn): string {
-  return JSON.stringify(tested);
+export function searchKey({ testedSetup }: DrillColumn): string {
+  return JSON.stringify(testedSetup);
 }
 
 /** A suggestion is phrased in the terms of the setup, so two setups with the same runs do not share one. */

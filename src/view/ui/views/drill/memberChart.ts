@@ -1,11 +1,11 @@
 /** Lays out the picture of which replica or machine gave wrong answers when. */
 import { formatCount, plural } from "../../../../base/formatText.ts";
-import { earlier, type Micros, micros, seconds, toSeconds } from "../../../../base/units.ts";
+import { type Micros, micros, minTime, seconds, toSeconds } from "../../../../base/units.ts";
 import type { TrialSearches } from "../../../../drill/drillTypes.ts";
 import { describeSpan } from "../../../../drill/searches/searchText.ts";
 import type { MemberSpan } from "../../../../drill/searches/searchTypes.ts";
 import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
-import { type BarPart, measureShare } from "./barParts.ts";
+import { type BarPart, fractionOfAxis } from "./barParts.ts";
 
 /** A larger cluster shows only the members that fared worst. */
 const MAX_ROWS = 6;
@@ -29,9 +29,9 @@ interface MemberRow {
 export interface MemberChart {
   readonly axis: TimeSpan;
   readonly rows: readonly MemberRow[];
-  readonly ticks: readonly { readonly share: number; readonly text: string }[];
+  readonly ticks: readonly { readonly fraction: number; readonly text: string }[];
   /** A sentence about the members without a row. */
-  readonly others: string | undefined;
+  readonly omittedText: string | undefined;
 }
 
 function countFlaws({ worstAnswer }: MemberSpan): number {
@@ -56,7 +56,7 @@ function listTicks({ from, to }: TimeSpan): MemberChart["ticks"] {
   const step = TICK_STEPS_SECONDS.find((second) => second * MAX_TICKS >= length) ?? Math.ceil(length / MAX_TICKS);
   // A label at the very end would stick out of the picture.
   return Array.from({ length: Math.ceil((0.94 * length) / step) }, (_, index) => ({
-    share: (index * step) / length,
+    fraction: (index * step) / length,
     text: `${formatCount(index * step)} s`,
   }));
 }
@@ -86,23 +86,23 @@ export function buildMemberChart(
   );
   const end = micros(faultAt + length);
   // A run ends early once nothing can correct its answers, so its last states also hold after its end.
-  const axis = { from: faultAt, to: wrongSeconds === null ? end : earlier(endsAt, end) };
+  const axis = { from: faultAt, to: wrongSeconds === null ? end : minTime(endsAt, end) };
   const toPart = (span: MemberSpan): BarPart => {
     const [time, text] = [{ from: span.from, to: span.to ?? axis.to }, describeSpan(span)];
-    const doesLabelFit = measureShare(time, axis) * AXIS_CHARACTERS >= text.length + LABEL_PADDING_CHARACTERS;
+    const doesLabelFit = fractionOfAxis(time, axis) * AXIS_CHARACTERS >= text.length + LABEL_PADDING_CHARACTERS;
     const neverRecovers = span.state === "wrong" && span.to === null && wrongSeconds === null;
     return {
       ...time,
       text,
       tone: neverRecovers ? "staysWrong" : span.state,
-      textPlace: doesLabelFit ? "inside" : undefined,
+      textPosition: doesLabelFit ? "inside" : undefined,
     };
   };
   const explainedTones = new Set(
     shownMembers
       .flat()
       .map(toPart)
-      .flatMap(({ tone, textPlace }) => (textPlace ? [tone] : [])),
+      .flatMap(({ tone, textPosition }) => (textPosition ? [tone] : [])),
   );
   const rows = shownMembers.map((memberSpans): MemberRow => {
     const worstSpan = memberSpans.reduce((a, b) => (countFlaws(b) > countFlaws(a) ? b : a));
@@ -111,11 +111,11 @@ export function buildMemberChart(
       const part = toPart(span);
       const isWorst = span === worstSpan && span.state === "wrong";
       const matchesWorst = span.state === "wrong" && part.tone === toPart(worstSpan).tone;
-      if (part.textPlace !== undefined || (!isWorst && (matchesWorst || explainedTones.has(part.tone)))) return part;
+      if (part.textPosition !== undefined || (!isWorst && (matchesWorst || explainedTones.has(part.tone)))) return part;
       explainedTones.add(part.tone);
-      return { ...part, textPlace: "below" };
+      return { ...part, textPosition: "below" };
     });
     return { title: worstSpan.member, description: describeRow(memberSpans, faultAt), parts };
   });
-  return { axis, rows, ticks: listTicks(axis), others: describeOmittedMembers(omittedMembers, noun) };
+  return { axis, rows, ticks: listTicks(axis), omittedText: describeOmittedMembers(omittedMembers, noun) };
 }

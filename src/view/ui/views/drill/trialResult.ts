@@ -1,6 +1,6 @@
 /** Turns one of the drill's trials into what the stage needs to agree with the table. */
 
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { formatCount, plural } from "../../../../base/formatText.ts";
 import { formatDuration } from "../../../../base/formatTime.ts";
 import { clientIds, MAX_REPLICAS, nameOf, replicaIds } from "../../../../base/ids.ts";
@@ -24,7 +24,7 @@ import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "
 type Phases = TrialExplanation["phases"];
 
 function findEndTime({ until }: ScenarioFile): Micros {
-  return parseDuration(present(until, "the end of a drill's run"));
+  return parseDuration(assertDefined(until, "the end of a drill's run"));
 }
 
 function describeOutage({ recovery, hasOutage, isFinished, figures }: FailureTrial): string {
@@ -115,7 +115,7 @@ function describeSearchFigures(searches: TrialSearches): string {
 function findWrongAnswer({ example, onlyIsolated }: TrialSearches): WrongAnswer | undefined {
   if (example === undefined) return undefined;
   const replicaId = replicaIds(MAX_REPLICAS).find((id) => nameOf(id) === example.replica);
-  return { ...example, replicaId: present(replicaId, "the replica with the wrong answer"), onlyIsolated };
+  return { ...example, replicaId: assertDefined(replicaId, "the replica with the wrong answer"), onlyIsolated };
 }
 
 /** For `trial.searches.scenario`, which may go on without writes after `trial.scenario` has ended. */

@@ -10,8 +10,8 @@ import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 /** A query whose best match is the wrong item: the replica's own copy, or else the item that the replica lacks. */
 async function createQuery({ session }: AppServices, { itemId: id, replicaId }: WrongAnswer): Promise<SearchQuery> {
-  const copies = await session.ask("itemCopies", id);
-  const item = copies.find((copy) => copy.replicaId === replicaId)?.searchable ?? (await session.ask("item", id));
+  const copies = await session.query("itemCopies", id);
+  const item = copies.find((copy) => copy.replicaId === replicaId)?.searchable ?? (await session.query("item", id));
   if (item === undefined) throw new Error(`The item “${id}” has just been deleted. Search for another item.`);
   return createSimilarItemsQuery(item);
 }
@@ -34,7 +34,7 @@ async function previewWrongAnswer(services: AppServices, answer: WrongAnswer): P
 }
 
 function hasPlayedPast({ at }: WrongAnswer, next: ViewState, before: ViewState): boolean {
-  return next.playing && next.runId === before.runId && before.virtualNow < at && next.virtualNow >= at;
+  return next.isPlaying && next.runId === before.runId && before.virtualNow < at && next.virtualNow >= at;
 }
 
 const followedPages = new WeakSet<AppServices>();

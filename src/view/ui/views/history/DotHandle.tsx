@@ -3,7 +3,7 @@ import { Check, MoveHorizontal, X } from "lucide-react";
 import type { KeyboardEvent, PointerEvent } from "react";
 import {
   type HistoryDot,
-  isOffBar,
+  isDotOutsideBar,
   NEVER_OFFSET_EM,
   placeDot,
   stepDot,
@@ -74,7 +74,7 @@ export function DotHandle({ dot, dots, width, state, label, valueText, onMove }:
         className="history-dot"
         style={{ left: `${percent}%` }}
         data-state={state}
-        data-off={isOffBar(dot) ? "" : undefined}
+        data-off={isDotOutsideBar(dot) ? "" : undefined}
       >
         <Icon size="1em" strokeWidth={3} aria-hidden="true" />
       </span>

@@ -31,7 +31,7 @@ interface HistoryChartProps {
   readonly dots: readonly HistoryDot[];
   readonly steps: readonly SequenceStep[];
   /** The ids of the operations to outline. */
-  readonly outlined: readonly number[];
+  readonly outlinedIds: readonly number[];
   /** Without it, the chart shows only the bars. */
   readonly onMove?: (dot: HistoryDot) => void;
 }
@@ -46,7 +46,7 @@ function OperationBar({
   layout,
   dots,
   steps,
-  outlined,
+  outlinedIds,
   onMove,
 }: HistoryChartProps & { readonly bar: HistoryBar }) {
   const { operation, left, right, retryX = right } = bar;
@@ -61,7 +61,7 @@ function OperationBar({
         style={spanStyle(left, right, layout)}
         data-kind={operation.kind}
         data-outcome={operation.outcome}
-        data-conflict={outlined.includes(operation.id) ? "" : undefined}
+        data-conflict={outlinedIds.includes(operation.id) ? "" : undefined}
         aria-hidden="true"
       >
         <div style={{ width: firstAttempt }}>
@@ -96,14 +96,14 @@ function OperationBar({
 function ValueStrip({ history, layout, steps }: HistoryChartProps) {
   const writes = steps.filter(({ bar }) => bar.operation.kind === "write");
   const values = [
-    { id: -1, x: 0, held: history.initial },
-    ...writes.map(({ bar, x, held }) => ({ id: bar.operation.id, x, held })),
+    { id: -1, x: 0, registerValue: history.initial },
+    ...writes.map(({ bar, x, registerValue }) => ({ id: bar.operation.id, x, registerValue })),
   ];
   return (
     <ol className="history-strip relative" aria-label="Values of a single replica">
-      {values.map(({ id, x, held }, index) => (
+      {values.map(({ id, x, registerValue }, index) => (
         <li key={id} className="if-space strong" style={spanStyle(x, values[index + 1]?.x ?? layout.width, layout)}>
-          <span>{formatValue(history, held)}</span>
+          <span>{formatValue(history, registerValue)}</span>
         </li>
       ))}
     </ol>

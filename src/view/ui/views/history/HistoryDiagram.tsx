@@ -27,10 +27,10 @@ function Message({ text }: { readonly text: string }) {
 
 function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?: boolean }) {
   const { answer: history, problem } = useRunQuery(
-    useCallback((session: ClusterSession) => session.ask("itemHistory", id), [id]),
+    useCallback((session: ClusterSession) => session.query("itemHistory", id), [id]),
   );
   const { answer: copies = [] } = useRunQuery(
-    useCallback((session: ClusterSession) => session.ask("itemCopies", id), [id]),
+    useCallback((session: ClusterSession) => session.query("itemCopies", id), [id]),
   );
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
   const isSandbox = useView(isExploringLesson);

@@ -67,7 +67,7 @@ export function HistoryExercise({ history }: { readonly history: ItemHistory }) 
   const status = question === "open" ? "Drag the dots to try other sequences." : verdict;
   return (
     <div className="history-exercise column grow" data-violated={isGuaranteed && conflict.length > 0 ? "" : undefined}>
-      <HistoryChart history={history} layout={layout} dots={dots} steps={steps} outlined={conflict} onMove={move} />
+      <HistoryChart history={history} layout={layout} dots={dots} steps={steps} outlinedIds={conflict} onMove={move} />
       <div className="history-verdict row apart">
         <p className="strong" role="status" data-wrong={isWrong && question !== "open" ? "" : undefined}>
           {status}

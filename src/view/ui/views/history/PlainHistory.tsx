@@ -22,7 +22,7 @@ export function PlainHistory({ history }: { readonly history: ItemHistory }) {
         layout={layOutHistory(history.operations, false)}
         dots={[]}
         steps={[]}
-        outlined={[]}
+        outlinedIds={[]}
       />
     </div>
   );

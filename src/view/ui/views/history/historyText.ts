@@ -97,7 +97,7 @@ export function describeSequence(history: ItemHistory, steps: readonly SequenceS
   const hasReadSince = history.operations.some(
     (operation) => operation.client === client && operation.kind === "read" && operation.id > id,
   );
-  return `${hasReadSince ? "Earlier, " : ""}${shownName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, unexplainedStep.held)}.`;
+  return `${hasReadSince ? "Earlier, " : ""}${shownName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, unexplainedStep.registerValue)}.`;
 }
 
 export function describeConflict(history: ItemHistory, conflict: readonly number[], isGuaranteed: boolean): string {

@@ -54,7 +54,7 @@ export function useHistoryItem(): HistoryItem {
     const shard = getShownShard(store.getState());
     return pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
-      ask: () => session.ask("items"),
+      runQuery: () => session.query("items"),
       onAnswer: (answer) => {
         setItems(answer);
         const state = store.getState();

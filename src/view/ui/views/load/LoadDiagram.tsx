@@ -16,7 +16,7 @@ import "./overload.css";
 
 const DIAGRAM_NAME = "Queues and load";
 
-const fetchLoad = (session: ClusterSession) => session.ask("load");
+const fetchLoad = (session: ClusterSession) => session.query("load");
 
 function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
   const { answer, problem } = useRunQuery(fetchLoad);

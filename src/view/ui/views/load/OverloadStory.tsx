@@ -7,8 +7,8 @@ import { narrateOverload, type OverloadNarration } from "../../../narration/over
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { CureButtons } from "../../teaching/cures/CureButtons.tsx";
-import { CURES } from "../../teaching/cures/cures.ts";
+import { RemedyButtons } from "../../teaching/cures/CureButtons.tsx";
+import { OVERLOAD_REMEDIES } from "../../teaching/cures/cures.ts";
 import { FaultButton, isStopped, useVoters } from "../../teaching/cures/FaultButton.tsx";
 import { DiagramStory } from "../parts/diagramFrame/DiagramStory.tsx";
 import { SandboxStory } from "../parts/diagramFrame/SandboxStory.ts";
@@ -55,7 +55,7 @@ export function OverloadSandboxStory({ load }: { readonly load: LoadHistory }) {
 export function OverloadStory({ load }: { readonly load: LoadHistory | undefined }) {
   const services = useServices();
   const voters = useVoters();
-  const hasRemedy = useView(({ config }) => config !== undefined && CURES.some(({ isOn }) => isOn(config)));
+  const hasRemedy = useView(({ config }) => config !== undefined && OVERLOAD_REMEDIES.some(({ isOn }) => isOn(config)));
   if (load === undefined) return <DiagramStory sentence="Queues and load" reason="" />;
   const { phase, ...story } = narrateWithReplicas(load, voters);
   if (phase === "idle" || phase === "unlimited")
@@ -75,7 +75,7 @@ export function OverloadStory({ load }: { readonly load: LoadHistory | undefined
   const target = voters.find(isStopped) ?? voters.findLast(({ role }) => role !== "leader") ?? voters[0];
   return (
     <DiagramStory {...story} question={QUESTIONS[phase]}>
-      {hasRemedy || phase === "failing" || phase === "recovered" ? <CureButtons /> : null}
+      {hasRemedy || phase === "failing" || phase === "recovered" ? <RemedyButtons /> : null}
       {phase === "failing" || target === undefined ? null : <FaultButton replica={target} />}
     </DiagramStory>
   );

@@ -81,13 +81,14 @@ function chooseColumns(
 }
 
 function findNote(
-  { cuts, flights, controller, config }: Frame,
+  { disconnectedLinks, flights, controller, config }: Frame,
   replicas: readonly ReplicaFrame[],
   replica: ReplicaFrame,
 ): string | undefined {
   const { replicaId: id, alive, status } = replica;
   if (!alive) return undefined;
-  const isDisconnected = (from: ReplicaId, to: ReplicaId) => cuts.some((link) => link.from === from && link.to === to);
+  const isDisconnected = (from: ReplicaId, to: ReplicaId) =>
+    disconnectedLinks.some((link) => link.from === from && link.to === to);
   const otherIds = replicas.map(({ replicaId }) => replicaId).filter((otherReplica) => otherReplica !== id);
   if (
     otherIds.length > 0 &&

@@ -34,10 +34,10 @@ import { useMapScene } from "./useMapScene.ts";
 interface MapProps {
   readonly scene: MapScene;
   /** True in a lesson, which has its own explanation of the map. */
-  readonly isTold: boolean;
+  readonly isLesson: boolean;
 }
 
-function SingleMap({ scene, isTold }: MapProps): ReactNode {
+function SingleMap({ scene, isLesson }: MapProps): ReactNode {
   const [map, setMap] = useState<InteractiveMap>();
   const renderer = useMemo(() => createReplicaMapRenderer(scene), [scene]);
   useReportViewReady(true);
@@ -46,18 +46,18 @@ function SingleMap({ scene, isTold }: MapProps): ReactNode {
     scene.services.store.getState().showSearch();
   };
   return (
-    <div className="map-body" data-overlaid={isTold ? "" : undefined}>
-      {isTold ? <LessonMapHeader scene={scene} /> : <ClusterMapHeader scene={scene} />}
+    <div className="map-body" data-overlaid={isLesson ? "" : undefined}>
+      {isLesson ? <LessonMapHeader scene={scene} /> : <ClusterMapHeader scene={scene} />}
       <MapSurface
         scene={scene}
-        look={renderer}
+        renderer={renderer}
         map={map}
         onMap={setMap}
-        digits="Keys 1 to 9 select a replica."
-        key={String(isTold)}
+        shortcutHint="Keys 1 to 9 select a replica."
+        key={String(isLesson)}
       />
-      <NearestNames scene={scene} isTold={isTold} asked={renderer.asked} isOwn />
-      {isTold ? null : (
+      <NearestNames scene={scene} isInLesson={isLesson} getOverlay={renderer.getOverlay} isUserSearch />
+      {isLesson ? null : (
         <>
           <MapToolbar scene={scene} map={map} />
           <MapFooter scene={scene} />
@@ -106,9 +106,9 @@ function MapScreen({ scene }: { readonly scene: MapScene }): ReactNode {
         </div>
       )}
       {pair === undefined ? (
-        <SingleMap scene={scene} isTold={isLesson} />
+        <SingleMap scene={scene} isLesson={isLesson} />
       ) : (
-        <SearchPair scene={scene} pair={pair} isTold={isLesson} />
+        <SearchPair scene={scene} pair={pair} isLesson={isLesson} />
       )}
     </ClockedSection>
   );

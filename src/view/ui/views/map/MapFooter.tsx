@@ -14,15 +14,15 @@ import type { ArrangementStatus } from "./mapStore.ts";
 import { describeSpaces } from "./paintSpaces.ts";
 
 function describeAccuracy(
-  { isOfColours, isArranged, plane, spaces }: MapModel,
+  { isColourMap, isArranged, plane, spaces }: MapModel,
   arrangement: ArrangementStatus,
 ): string {
   if (spaces !== undefined) return "Each model has its own space. A query is similar only to items in the same space.";
-  if (isOfColours) return "Left to right: hue, with greys on the left. Top to bottom: light to dark.";
+  if (isColourMap) return "Left to right: hue, with greys on the left. Top to bottom: light to dark.";
   if (isArranged && arrangement.kind === "there")
-    return `On average, ${formatPercent(Math.round(arrangement.kept * 100) / 100)} of an item’s five nearest neighbours are among its ten nearest on the map.`;
+    return `On average, ${formatPercent(Math.round(arrangement.keptFraction * 100) / 100)} of an item’s five nearest neighbours are among its ten nearest on the map.`;
   if (plane === undefined) return "";
-  const [first, second] = plane.shares;
+  const [first, second] = plane.varianceFractions;
   const shownVariance = Math.round((first + second) * 1_000) / 1_000;
   return `These two principal components explain ${formatPercent(shownVariance)} of the variance.`;
 }
@@ -44,7 +44,7 @@ function Legend({ scene }: { readonly scene: MapScene }) {
     <ul className="gap-4 line wrap" aria-label="Map legend">
       {usedStates.map((itemState) => (
         <li key={itemState} className="row">
-          <ItemStateIcon holding={itemState} />
+          <ItemStateIcon itemState={itemState} />
           {ITEM_STATE_LABELS[itemState]}
         </li>
       ))}
@@ -70,7 +70,11 @@ export function ArrangementProgress({ scene }: { readonly scene: MapScene }) {
   return (
     <div className="row gap-3" role="status">
       Refining the layout…
-      <progress max={1} aria-label="Progress" {...(arrangement.share === 0 ? {} : { value: arrangement.share })} />
+      <progress
+        max={1}
+        aria-label="Progress"
+        {...(arrangement.progress === 0 ? {} : { value: arrangement.progress })}
+      />
       <Button onClick={scene.cancelArranging}>Cancel</Button>
     </div>
   );
@@ -88,7 +92,7 @@ export function MapFooter({ scene }: { readonly scene: MapScene }) {
       <SpacesNote scene={scene} />
       <ArrangementProgress scene={scene} />
       <p>
-        {showsProtocolMarks && model.dimension > 2 && !model.isOfColours
+        {showsProtocolMarks && model.dimension > 2 && !model.isColourMap
           ? `An embedding has ${formatCount(model.dimension)} dimensions. The map shows two. `
           : ""}
         {describeAccuracy(model, arrangement).replace(" %", "\u00a0%")}

@@ -49,23 +49,23 @@ export function MapHeader({ title: [first, second], hint }: MapHeaderProps) {
 
 interface MapHintProps {
   readonly scene: MapScene;
-  readonly words: string;
+  readonly text: string;
   /** Whether the user placed the query marker, and can therefore remove it. */
   readonly hasCross: boolean;
 }
 
 /** The text beside the search field: what the cross on the map stands for, and a button that removes it. */
-export function MapHint({ scene, words, hasCross }: MapHintProps) {
+export function MapHint({ scene, text, hasCross }: MapHintProps) {
   const { store } = scene.services;
   const clear = () => {
-    scene.store.setState({ dropped: undefined });
+    scene.store.setState({ droppedMarker: undefined });
     store.getState().chooseQuery(EMPTY_QUERY);
   };
   return (
     <p className="map-hint large" id={MAP_HINT_ID}>
       {/* The dotted line to the cross begins at the end of this element. */}
       <span className="row gap-1">
-        {words}
+        {text}
         {hasCross ? <IconButton name="Clear the query" Icon={X} onClick={clear} /> : null}
       </span>
     </p>
@@ -75,23 +75,23 @@ export function MapHint({ scene, words, hasCross }: MapHintProps) {
 /** The explanation above the map of a cluster, with the search field. */
 export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
   const query = useView((state) => state.query);
-  const dropped = useStore(scene.store, (state) => state.dropped);
+  const droppedMarker = useStore(scene.store, (state) => state.droppedMarker);
   const isOwn = useView(isSearchedByItem);
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
   const { itemId, problem } = query;
   const itemPosition = itemId === undefined ? undefined : model.positions.get(itemId);
-  const isPlace = activeDroppedMarker({ query, dropped }) !== undefined;
+  const isPlace = activeDroppedMarker({ query, droppedMarker }) !== undefined;
   const idleHint = isOwn ? "Select a point to see its neighbours." : "Your query is placed on the map too.";
   const item = itemPosition === undefined ? "this item" : model.nameAt(itemPosition);
   const hint = isPlace
     ? "The point you picked and its five nearest items."
     : (problem ?? (itemId === undefined ? idleHint : `The embedding of ${item}.`));
-  const isPlane = model.isLaidOut && !model.isArranged && !model.isOfColours;
+  const isPlane = model.isLaidOut && !model.isArranged && !model.isColourMap;
   return (
     <MapHeader
       title={["An embedding is a point.", isPlane ? "Distant points differ." : "Nearby points are similar."]}
-      hint={<MapHint scene={scene} words={hint} hasCross={isPlace || itemId !== undefined} />}
+      hint={<MapHint scene={scene} text={hint} hasCross={isPlace || itemId !== undefined} />}
     />
   );
 }

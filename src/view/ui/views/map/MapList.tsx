@@ -18,7 +18,7 @@ const MAX_LISTED_ITEMS = 100;
 
 /** Indices of the items that are not in their normal state, most severe first. */
 function differencesOf(model: MapModel, filter: MapReplicaFilter): readonly number[] {
-  const standings = model.standingsOf(filter);
+  const standings = model.itemStatesOf(filter);
   const rank = REPLICA_ITEM_STATES.map((status) => STATES_BY_SEVERITY.indexOf(status));
   const heldRank = STATES_BY_SEVERITY.indexOf("held");
   const positions: number[] = [];
@@ -30,24 +30,24 @@ function differencesOf(model: MapModel, filter: MapReplicaFilter): readonly numb
 
 function describeLocation(model: MapModel, filter: MapReplicaFilter, position: number): string {
   if (filter !== "all") return "";
-  const status = model.standingsOf(filter)[position];
+  const status = model.itemStatesOf(filter)[position];
   const holders = (model.holdings?.replicas ?? []).filter(
-    ({ alive, standings }) => alive && standings[position] === status,
+    ({ alive, itemStates }) => alive && itemStates[position] === status,
   );
   return ` on ${holders.map(({ replicaId }) => shownName(replicaId)).join(", ")}`;
 }
 
 interface RowProps {
   readonly model: MapModel;
-  readonly shown: MapReplicaFilter;
+  readonly filter: MapReplicaFilter;
   readonly position: number;
   readonly onAsk: (position: number) => void;
 }
 
-function ItemRow({ model, shown, position, onAsk }: RowProps) {
+function ItemRow({ model, filter, position, onAsk }: RowProps) {
   const highlight = useItemHighlight(model.ids[position] ?? "");
   const payload = model.payloads[position];
-  const status = model.standingAt(shown, position);
+  const status = model.itemStateAt(filter, position);
   if (payload === undefined) return null;
   return (
     <li>
@@ -57,12 +57,12 @@ function ItemRow({ model, shown, position, onAsk }: RowProps) {
         onClick={() => onAsk(position)}
         {...highlight}
       >
-        <ItemStateIcon holding={status} />
+        <ItemStateIcon itemState={status} />
         <Swatch payload={payload} />
         <span className="map-item-name one-line grow">{payload.name}</span>
         <span className="quiet unbroken">
           {ITEM_STATE_LABELS[status]}
-          {status === "held" ? "" : describeLocation(model, shown, position)}
+          {status === "held" ? "" : describeLocation(model, filter, position)}
         </span>
       </button>
     </li>
@@ -85,9 +85,9 @@ interface MapListProps {
 }
 
 export function MapList({ scene, onAsk }: MapListProps) {
-  const large = useStore(scene.store, (state) => state.large);
-  const listMode = useStore(scene.store, (state) => state.listed);
-  const inSight = useStore(scene.store, (state) => state.inSight);
+  const large = useStore(scene.store, (state) => state.shownReplica);
+  const listMode = useStore(scene.store, (state) => state.listKind);
+  const inSight = useStore(scene.store, (state) => state.visibleItems);
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
   const positions = listMode === "inSight" ? inSight : differencesOf(model, large);
@@ -101,7 +101,7 @@ export function MapList({ scene, onAsk }: MapListProps) {
         label="Items to list"
         value={listMode}
         choices={choices}
-        onChoose={(value) => scene.store.setState({ listed: value })}
+        onChoose={(value) => scene.store.setState({ listKind: value })}
       />
       {positions.length === 0 ? (
         <p className="note">
@@ -110,7 +110,7 @@ export function MapList({ scene, onAsk }: MapListProps) {
       ) : (
         <ul className="scroller grow">
           {positions.slice(0, MAX_LISTED_ITEMS).map((position) => (
-            <ItemRow key={position} model={model} shown={large} position={position} onAsk={onAsk} />
+            <ItemRow key={position} model={model} filter={large} position={position} onAsk={onAsk} />
           ))}
         </ul>
       )}

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { plural } from "../../../../base/formatText.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
@@ -25,7 +25,7 @@ function handleKey(map: InteractiveMap, key: string): boolean {
   if (pan !== undefined) map.panBy(...pan);
   else if (key === "+" || key === "=") map.zoomBy(1.5);
   else if (key === "-") map.zoomBy(1 / 1.5);
-  else if (key === "0" || key === "Home") map.home();
+  else if (key === "0" || key === "Home") map.resetView();
   else if (key === "Enter") map.chooseMiddle();
   else return false;
   return true;
@@ -46,40 +46,40 @@ export function describeMapStatus(stage: MapLoadStatus, isEmpty: boolean): strin
 
 interface MapSurfaceProps {
   readonly scene: MapScene;
-  readonly look: MapRenderer;
+  readonly renderer: MapRenderer;
   readonly onMap: (map: InteractiveMap | undefined) => void;
   readonly map: InteractiveMap | undefined;
   /** A sentence about the effect of the keys 1 to 9, for screen readers. */
-  readonly digits: string;
+  readonly shortcutHint: string;
 }
 
-export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps) {
+export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSurfaceProps) {
   const surface = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const stage = useStore(scene.store, (state) => state.stage);
+  const stage = useStore(scene.store, (state) => state.loadStatus);
   const zoom = useStore(scene.store, (state) => state.zoom);
-  const shownReplica = useStore(scene.store, (state) => state.large);
+  const shownReplica = useStore(scene.store, (state) => state.shownReplica);
   const isDown = useView(({ replicas }) =>
     replicas.some((candidate) => candidate.replicaId === shownReplica && !candidate.alive),
   );
   useEffect(() => {
     const created = new InteractiveMap({
       scene,
-      look,
-      surface: present(surface.current, "the map's surface"),
-      canvas: present(canvas.current, "the map's canvas"),
+      renderer,
+      surface: assertDefined(surface.current, "the map's surface"),
+      canvas: assertDefined(canvas.current, "the map's canvas"),
     });
     onMap(created);
     return () => {
       created.destroy();
       onMap(undefined);
     };
-  }, [scene, look, onMap]);
+  }, [scene, renderer, onMap]);
   const mark = useView((state) => (selectMarkedResult(state) === undefined ? undefined : state.mapMark));
   // A newly marked result may be outside a zoomed map, or behind a phone's panel.
   useEffect(() => {
     if (mark === undefined || map === undefined) return;
-    map.home();
+    map.resetView();
     if (!matchMedia(PHONE_VIEWPORT).matches) return;
     scene.services.store.getState().closePanel();
     requestAnimationFrame(() => surface.current?.scrollIntoView({ block: "nearest" }));
@@ -102,7 +102,7 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
         // biome-ignore lint/a11y/noNoninteractiveTabindex: an application takes every key itself
         tabIndex={0}
         aria-label="Main map"
-        aria-description={`Arrow keys pan, plus and minus zoom, 0 fits the map to the view, and Enter searches from the item in the centre. ${digits} The items are listed after the map.`}
+        aria-description={`Arrow keys pan, plus and minus zoom, 0 fits the map to the view, and Enter searches from the item in the centre. ${shortcutHint} The items are listed after the map.`}
         onKeyDown={onKey}
       >
         <canvas className="block wide tall" ref={canvas} />
@@ -111,7 +111,7 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
       {text === undefined ? null : (
         <div className="map-state cover quiet rows gap-0 to-middle pad-y-4 pad-x-4">
           <p role="status">{text}</p>
-          {stage.kind === "laying" ? <progress max={1} value={stage.share} aria-label="Layout progress" /> : null}
+          {stage.kind === "laying" ? <progress max={1} value={stage.progress} aria-label="Layout progress" /> : null}
         </div>
       )}
       <p className="only-read" role="status">

@@ -11,7 +11,7 @@ export function MapToolbar({ scene, map }: { readonly scene: MapScene; readonly 
     <div className="map-tools line gap-0" data-over="">
       <IconButton name="Zoom in" Icon={Plus} onClick={() => map?.zoomBy(1.5)} />
       <IconButton name="Zoom out" Icon={Minus} onClick={() => map?.zoomBy(1 / 1.5)} />
-      <IconButton name="Fit to view" Icon={Scan} onClick={() => map?.home()} />
+      <IconButton name="Fit to view" Icon={Scan} onClick={() => map?.resetView()} />
       <IconButton
         name="List the items"
         Icon={List}

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { fitExtent } from "../../../layout/search/mapLayout.ts";
 import { shownName } from "../../../names/shownNames.ts";
@@ -40,10 +40,10 @@ function watchAndPaint(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasEl
     const key = model.keyOf(replica);
     if (key === paintedKey) return false;
     paintedKey = key;
-    map.paint(model.pointsOf(replica), fitExtent(model.extent, width, height, MARGIN_PX, model.isOfColours), false);
+    map.paint(model.pointsOf(replica), fitExtent(model.extent, width, height, MARGIN_PX, model.isColourMap), false);
     return false;
   };
-  const surface = new CanvasSurface(canvas, resize, { mostResolution: MAP_RESOLUTION });
+  const surface = new CanvasSurface(canvas, resize, { maxPixelRatio: MAP_RESOLUTION });
   resize();
   const stop = scene.listen(paint);
   return () => {
@@ -68,7 +68,7 @@ interface MinimapProps {
 
 function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: boolean; readonly isLarge: boolean } {
   const alive = useView(({ replicas }) => replicas.some((replica) => replica.replicaId === replicaId && replica.alive));
-  const isLarge = useStore(scene.store, ({ large }) => large === replicaId);
+  const isLarge = useStore(scene.store, ({ shownReplica }) => shownReplica === replicaId);
   // Makes React render again for each version of the model, from which the numbers of missing items are read.
   useStore(scene.store, (state) => state.version);
   return { alive, isLarge };
@@ -77,7 +77,10 @@ function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: 
 export function Minimap({ scene, replicaId }: MinimapProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { alive, isLarge } = useMinimapState({ scene, replicaId });
-  useEffect(() => watchAndPaint(scene, replicaId, present(canvas.current, "a small map's canvas")), [scene, replicaId]);
+  useEffect(
+    () => watchAndPaint(scene, replicaId, assertDefined(canvas.current, "a small map's canvas")),
+    [scene, replicaId],
+  );
   return (
     <canvas
       className="map-small block box"

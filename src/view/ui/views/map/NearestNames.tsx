@@ -9,27 +9,27 @@ import type { MapScene } from "./mapScene.ts";
 
 interface NearestNamesProps {
   readonly scene: MapScene;
-  readonly asked: MapRenderer["asked"];
-  readonly isTold: boolean;
+  readonly getOverlay: MapRenderer["getOverlay"];
+  readonly isInLesson: boolean;
   /** Whether the user started the search. Only then are the names announced to screen readers. */
-  readonly isOwn: boolean;
+  readonly isUserSearch: boolean;
 }
 
 /** The names as a text such as "Nearest: Kids bike helmet." In a lesson only screen readers get it. */
-export function NearestNames({ scene, asked, isTold, isOwn }: NearestNamesProps) {
+export function NearestNames({ scene, getOverlay, isInLesson, isUserSearch }: NearestNamesProps) {
   // The nearest items depend on these values, so React has to render again when one of them changes.
   useView((state) => state.query);
   useView((state) => state.comparison);
   useStore(scene.store);
-  const highlights = asked(scene.model)?.lit ?? [];
+  const highlights = getOverlay(scene.model)?.highlights ?? [];
   const notes = highlights.filter(({ note }) => note !== "").map(({ name, note }) => `${name} ${note}.`);
   const names = highlights.length === 0 ? "" : `Nearest: ${formatList(highlights.map(({ name }) => name))}.`;
   const markedPosition = scene.model.positions.get(useView(selectMarkedResult) ?? "");
   const mark = markedPosition === undefined ? "" : `Marked: ${scene.model.nameAt(markedPosition)}. `;
   return (
-    <p className={isTold ? "only-read" : "map-nearest"}>
+    <p className={isInLesson ? "only-read" : "map-nearest"}>
       {/* Only the names are in the live region, because the items' replication states change constantly. */}
-      <span role="status">{mark + (isOwn ? names : "")}</span> {isOwn ? "" : names} {notes.join(" ")}
+      <span role="status">{mark + (isUserSearch ? names : "")}</span> {isUserSearch ? "" : names} {notes.join(" ")}
     </p>
   );
 }

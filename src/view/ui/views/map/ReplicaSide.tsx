@@ -125,7 +125,7 @@ export function ReplicaSide({
     () => frames.latest && listReplicaMembers(frames.latest).find(({ id }) => id === replicaId),
   );
   // While two models are in use, even a perfect index misses matches.
-  const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
+  const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.remainingItems > 0);
   const isHighlighted = useHighlightedMember() === replicaId;
   const isStuck = isDeadEnd(search) && !hasTwoModels;
   const isFinished = playback.hops === Number.POSITIVE_INFINITY;

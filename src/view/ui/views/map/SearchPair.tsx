@@ -31,7 +31,7 @@ interface PairScene {
   readonly target: Target;
   readonly sides: readonly Side[];
   /** The number of items that are not drawn. */
-  readonly omitted: number;
+  readonly omittedCount: number;
 }
 
 /** If one replica was asked twice, its second side stands for `copyHolder` with a copy of that index. */
@@ -54,9 +54,9 @@ function buildPicture(model: MapModel, paired: ShownSearch, copyHolder: ReplicaI
   });
   return {
     pair: paired.pair,
-    target: createTarget(items, paired.comparison.truth),
+    target: createTarget(items, paired.comparison.trueNearest),
     sides,
-    omitted: items.length - positions.length,
+    omittedCount: items.length - positions.length,
   };
 }
 
@@ -92,20 +92,20 @@ function ReplicaChooser({ pair, id }: { readonly pair: ReplicaPair; readonly id:
       store.getState().chooseMapPair(id === first ? [chosenId, other ?? second] : [other ?? first, chosenId]);
   };
   const label = id === first ? "First replica" : "Second replica";
-  return <SelectField label={label} row value={shownName(id)} choices={ids.map(shownName)} onChoose={choose} />;
+  return <SelectField label={label} isInline value={shownName(id)} choices={ids.map(shownName)} onChoose={choose} />;
 }
 
 interface SearchPairProps {
   readonly scene: MapScene;
   readonly pair: ReplicaPair;
-  readonly isTold: boolean;
+  readonly isLesson: boolean;
 }
 
-export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode {
+export function SearchPair({ scene, pair, isLesson }: SearchPairProps): ReactNode {
   const { services, model } = scene;
-  const stage = useStore(scene.store, (state) => state.stage);
+  const stage = useStore(scene.store, (state) => state.loadStatus);
   const version = useStore(scene.store, (state) => state.version);
-  const isRevealed = useView((state) => !isTold || countVisibleSearches(state) > 0);
+  const isRevealed = useView((state) => !isLesson || countVisibleSearches(state) > 0);
   const hasSeveralQueries = useView((state) => new Set(listScriptedSearches(state).map(({ text }) => text)).size > 1);
   const isCopied = useView((state) => {
     const progress = selectLessonProgress(state);
@@ -121,15 +121,16 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   );
   useReportViewReady(pairScene !== undefined || problem !== undefined);
   useEffect(() => {
-    if (isLoaded && !isTold && services.store.getState().query.label === "") void askForExample(services, model, pair);
-  }, [services, model, pair, isLoaded, isTold]);
+    if (isLoaded && !isLesson && services.store.getState().query.label === "")
+      void askForExample(services, model, pair);
+  }, [services, model, pair, isLoaded, isLesson]);
 
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // On a small screen, the panel that opened this picture has closed.
-    if (!isTold && document.activeElement?.closest(".map, .panel") === null)
+    if (!isLesson && document.activeElement?.closest(".map, .panel") === null)
       root.current?.focus({ preventScroll: true });
-  }, [isTold]);
+  }, [isLesson]);
 
   const [replays, setReplays] = useState(0);
   const sides = pairScene?.sides ?? [];
@@ -139,11 +140,11 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   const status =
     problem === undefined
       ? (describeMapStatus(stage, model.size === 0) ??
-        (isTold ? "Searching…" : "Enter a query to send to both replicas."))
+        (isLesson ? "Searching…" : "Enter a query to send to both replicas."))
       : `Could not search the replicas: ${problem}`;
   return (
-    <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isTold ? "" : undefined}>
-      {isTold ? (
+    <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isLesson ? "" : undefined}>
+      {isLesson ? (
         <LessonPairHeader
           query={paired?.chosenQuery}
           differsMost={
@@ -160,7 +161,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
         />
       )}
       <div className="target-ruler cover" ref={observe} />
-      <div className="target-sides" data-arrangement={chooseArrangement(size, isTold)}>
+      <div className="target-sides" data-arrangement={chooseArrangement(size, isLesson)}>
         {pairScene === undefined ? (
           <p className="quiet whole-row at-middle to-middle" role="status">
             {status}
@@ -173,17 +174,17 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
               graph={isRevealed ? undefined : side.graph}
               target={pairScene.target}
               playback={playback}
-              chooser={isTold ? undefined : <ReplicaChooser pair={pairScene.pair} id={side.search.replicaId} />}
+              chooser={isLesson ? undefined : <ReplicaChooser pair={pairScene.pair} id={side.search.replicaId} />}
             />
           ))
         )}
       </div>
       <TargetLegend searches={sides.map(({ search }) => search)} isRevealed={isRevealed} hasHops={hopCount > 0} />
-      {pairScene?.omitted ? (
-        <p className="note">Of the items far from the query, {formatCount(pairScene.omitted)} are not drawn.</p>
+      {pairScene?.omittedCount ? (
+        <p className="note">Of the items far from the query, {formatCount(pairScene.omittedCount)} are not drawn.</p>
       ) : null}
       <p className="only-read" role="status">
-        {isTold || playback.hops < Number.POSITIVE_INFINITY
+        {isLesson || playback.hops < Number.POSITIVE_INFINITY
           ? ""
           : sides.map(({ search }) => describeRecall(search)).join(". ")}
       </p>

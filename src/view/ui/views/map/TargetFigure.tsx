@@ -63,15 +63,18 @@ interface Label {
 
 interface LabelsProps {
   readonly labels: readonly Label[];
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   readonly size: BoxSize;
 }
 
-function Labels({ labels, taken, size: { width, height, em } }: LabelsProps): ReactNode {
+function Labels({ labels, occupiedBoxes, size: { width, height, em } }: LabelsProps): ReactNode {
   const placedBoxes: Box[] = [];
   return labels.map(({ point, text }) => {
     const size = { width: text.length * CHARACTER_WIDTH * em, height: em };
-    const box = placeLabelBeside(point, size, 0.5 * em, { x: 0, y: 0, width, height }, [...taken, ...placedBoxes]);
+    const box = placeLabelBeside(point, size, 0.5 * em, { x: 0, y: 0, width, height }, [
+      ...occupiedBoxes,
+      ...placedBoxes,
+    ]);
     placedBoxes.push(box);
     return (
       <text key={text} className="bold" {...centreOf(box)}>
@@ -118,9 +121,9 @@ export function TargetFigure({
   const { locate, trace } = useMemo(() => {
     const shift = ({ x, y }: Point): Point => ({ x: x + width / 2, y: y + height / 2 });
     return {
-      locate: (node: PathNode): Point => shift(toPixels(target.place(node), scale)),
+      locate: (node: PathNode): Point => shift(toPixels(target.positionOf(node), scale)),
       trace: (from: PathNode, to: PathNode): readonly Point[] =>
-        traceSpiral(target.place(from), target.place(to)).map((point) => shift(toPixels(point, scale))),
+        traceSpiral(target.positionOf(from), target.positionOf(to)).map((point) => shift(toPixels(point, scale))),
     };
   }, [target, scale, width, height]);
   const dots = useMemo(
@@ -193,7 +196,7 @@ export function TargetFigure({
         {curves.map((curve, hop) => (
           <PathHop key={hop} curve={curve} size={markSize} durationMs={isFinished ? 0 : hopMs} />
         ))}
-        <Labels labels={labels} taken={occupiedBoxes} size={size} />
+        <Labels labels={labels} occupiedBoxes={occupiedBoxes} size={size} />
         {stops.map((stop, hop) => (
           <Mark
             key={hop}

@@ -12,12 +12,12 @@ import {
   type Point,
 } from "../../../layout/geometry.ts";
 import { keepLabelVisible, type PlacedMapLabel, placeCategoryLabels } from "../../../layout/search/mapLabels.ts";
-import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { itemPositionPx, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import type { MapModel } from "./mapModel.ts";
 import { type MapPaintContext, measureTextWidth, paintText } from "./paintQuery.ts";
 
 /** Type size as a share of the side of a square with the map's area, and its limits in CSS pixels. */
-const FONT_SIZE = { share: 1 / 42, least: 15, most: 21 } as const;
+const FONT_SIZE = { fraction: 1 / 42, min: 15, max: 21 } as const;
 /** Distance of a name's baseline from the top of its box, as a share of the height. */
 export const BASELINE_RATIO = 0.77;
 
@@ -30,7 +30,7 @@ export interface AreaLabelStyle {
   /** Draws the name of an island. `origin` is the left end of its baseline. */
   readonly paint: (context: MapPaintContext, island: string, origin: Point) => void;
   /** True if every island needs its name, even where it covers points. */
-  readonly isNeeded: boolean;
+  readonly needsAllNames: boolean;
   /** Returns a cache key for labels that can change while the viewport and layout stay the same. */
   readonly keyOf?: () => string;
 }
@@ -39,8 +39,8 @@ export interface AreaPoint extends Point {
   readonly position: number;
 }
 
-function fontSizeFor({ width, height, unit }: MapPaintContext): number {
-  return clampBetween(FONT_SIZE.least, (FONT_SIZE.share * Math.sqrt(width * height)) / unit, FONT_SIZE.most);
+function fontSizeFor({ width, height, uiScale }: MapPaintContext): number {
+  return clampBetween(FONT_SIZE.min, (FONT_SIZE.fraction * Math.sqrt(width * height)) / uiScale, FONT_SIZE.max);
 }
 
 /** The category of an item with its first letter in lower case, because it is a label and not a sentence. */
@@ -56,19 +56,19 @@ export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
   islandsOf: (model, points) => points.map(({ position }) => (model.spaces ? "" : categoryLabelAt(model, position))),
   sizeOf: (context, kind) => {
     const size = fontSizeFor(context);
-    return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.unit };
+    return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.uiScale };
   },
   paint: (context, kind, origin) =>
     paintText(context, kind, origin, { size: fontSizeFor(context), colour: context.colours.ink }),
-  isNeeded: false,
+  needsAllNames: false,
 };
 
 interface NamedMap {
   /** The position of the whole map in its window, without zoom. */
-  readonly home: MapTransform;
-  readonly reach: number;
-  readonly taken: readonly Box[];
-  readonly standings: Uint8Array;
+  readonly baseTransform: MapTransform;
+  readonly regionRadius: number;
+  readonly occupiedBoxes: readonly Box[];
+  readonly itemStates: Uint8Array;
 }
 
 /** A name on the whole map, with the nearest point and the middle of its island. */
@@ -88,29 +88,29 @@ export class AreaLabels {
   }
 
   /** The names of the islands, with their boxes for the current zoom and position of the map, and its `regionRadius`. */
-  at(
+  labelsAt(
     context: MapPaintContext,
     model: MapModel,
     map: NamedMap,
     transform: MapTransform,
     regionRadius: number,
   ): readonly PlacedMapLabel[] {
-    const { home } = map;
+    const { baseTransform } = map;
     const key = this.#style.keyOf?.();
     // The positions are computed again for another window, layout or theme.
-    if (this.#baseTransform !== home || this.#key !== key) {
-      this.#baseTransform = home;
+    if (this.#baseTransform !== baseTransform || this.#key !== key) {
+      this.#baseTransform = baseTransform;
       this.#key = key;
       this.#names = this.#placeLabels(context, model, map);
     }
     const applyZoom = ({ x, y }: Point) => ({
-      x: ((x - home.shiftX) / home.scaleX) * transform.scaleX + transform.shiftX,
-      y: ((y - home.shiftY) / home.scaleY) * transform.scaleY + transform.shiftY,
+      x: ((x - baseTransform.shiftX) / baseTransform.scaleX) * transform.scaleX + transform.shiftX,
+      y: ((y - baseTransform.shiftY) / baseTransform.scaleY) * transform.scaleY + transform.shiftY,
     });
     // Move each label with its anchor point, and outwards as the shading grows, so that it stays at its area's edge.
     return this.#names.flatMap(({ anchor, island, ...name }) => {
       const middle = centreOf(name);
-      const shiftRatio = (regionRadius - map.reach) / Math.max(1, distance(anchor, middle));
+      const shiftRatio = (regionRadius - map.regionRadius) / Math.max(1, distance(anchor, middle));
       const { x, y } = applyZoom(anchor);
       const movedLabel = {
         ...name,
@@ -125,15 +125,15 @@ export class AreaLabels {
   #placeLabels(
     context: MapPaintContext,
     model: MapModel,
-    { home, reach, taken, standings }: NamedMap,
+    { baseTransform, regionRadius, occupiedBoxes, itemStates }: NamedMap,
   ): readonly AnchoredName[] {
     const shownPoints = Array.from({ length: model.size }, (_, position) => position)
-      .filter((position) => (standings[position] ?? 0) > 0)
-      .map((position) => ({ ...itemPixel(model.places, position, home), position }));
-    const islands = this.#style.islandsOf(model, shownPoints, reach);
+      .filter((position) => (itemStates[position] ?? 0) > 0)
+      .map((position) => ({ ...itemPositionPx(model.coordinates, position, baseTransform), position }));
+    const islands = this.#style.islandsOf(model, shownPoints, regionRadius);
     const points = shownPoints.map(({ x, y }, index) => ({ x, y, kind: islands[index] ?? "" }));
     const { width, height } = context;
-    const labelArea = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
+    const labelArea = { width, height, regionRadius, occupiedBoxes, needsAllNames: this.#style.needsAllNames };
     return placeCategoryLabels(points, labelArea, (island) => this.#style.sizeOf(context, island)).map((name) => {
       const islandPoints = points.filter(({ kind }) => kind === name.name);
       const [anchor = centreOf(name)] = islandPoints.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));

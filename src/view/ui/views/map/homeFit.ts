@@ -14,37 +14,37 @@ const MIN_HEIGHT_RATIO = 0.9;
 interface MapWindow {
   readonly width: number;
   readonly height: number;
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** The radius of the shading around a point. */
-  readonly reach: number;
+  readonly regionRadius: number;
   /** The scale of text. */
-  readonly unit: number;
-  readonly isTold: boolean;
+  readonly textScale: number;
+  readonly isInLesson: boolean;
 }
 
 /** Leaves room above the spaces for their titles, and for a lesson's query. */
-function fitSpaces(model: MapModel, { width, height, taken, unit }: MapWindow): MapTransform {
+function fitSpaces(model: MapModel, { width, height, occupiedBoxes, textScale }: MapWindow): MapTransform {
   model.stackSpaces(height > 1.2 * width);
-  const top = 1.1 * NAME_SIZE * unit + Math.max(0, ...taken.map((box) => box.y + box.height));
+  const top = 1.1 * NAME_SIZE * textScale + Math.max(0, ...occupiedBoxes.map((box) => box.y + box.height));
   const fit = fitExtent(model.extent, width, height - top, FRAME_MARGIN_PX, true);
   return { ...fit, shiftY: fit.shiftY + top };
 }
 
 /** May turn or rearrange the model to suit the window. */
 export function fitMapToWindow(model: MapModel, mapWindow: MapWindow): MapTransform {
-  const { width, height, taken, reach, isTold } = mapWindow;
-  if (model.isOfColours || width === 0)
-    return fitExtent(model.extent, width, height, COLOUR_MARGIN_PX, model.isOfColours);
+  const { width, height, occupiedBoxes, regionRadius, isInLesson } = mapWindow;
+  if (model.isColourMap || width === 0)
+    return fitExtent(model.extent, width, height, COLOUR_MARGIN_PX, model.isColourMap);
   if (model.spaces !== undefined) return fitSpaces(model, mapWindow);
-  const { places, count } = model.frame;
-  const window = { width, height, margin: reach + 8, taken, reach };
-  const currentRotation = model.turn === NO_ROTATION ? undefined : model.turn;
+  const { coordinates, count } = model.frame;
+  const window = { width, height, margin: regionRadius + 8, occupiedBoxes, regionRadius };
+  const currentRotation = model.rotation === NO_ROTATION ? undefined : model.rotation;
   // Keep the rotation fixed in a lesson, where on a phone the map's height varies with the text below it.
   const lowWindow = { ...window, height: Math.min(height, MIN_HEIGHT_RATIO * width) };
-  const preferredRotation = isTold
-    ? (currentRotation ?? chooseMapOrientation(places, count, lowWindow).turn)
+  const preferredRotation = isInLesson
+    ? (currentRotation ?? chooseMapOrientation(coordinates, count, lowWindow).rotation)
     : currentRotation;
-  const { turn, fit } = chooseMapOrientation(places, count, window, preferredRotation, isTold);
-  model.turnTo(turn);
-  return fit;
+  const { rotation, transform } = chooseMapOrientation(coordinates, count, window, preferredRotation, isInLesson);
+  model.rotateTo(rotation);
+  return transform;
 }

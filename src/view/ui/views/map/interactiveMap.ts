@@ -32,7 +32,7 @@ const HIT_RADIUS_PX = 16;
 /** Real time in milliseconds between two updates of the list of visible items. */
 const LIST_UPDATE_INTERVAL_MS = 250;
 /** Radius of the shading around a point, as a fraction of the mean point spacing, with bounds in CSS pixels. */
-const SHADING_RADIUS = { share: 0.44, least: 4, most: 26 } as const;
+const SHADING_RADIUS = { share: 0.44, min: 4, max: 26 } as const;
 
 function pixelAt({ x, y }: Point, { scaleX, scaleY, shiftX, shiftY }: MapTransform): Point {
   return { x: x * scaleX + shiftX, y: y * scaleY + shiftY };
@@ -53,7 +53,7 @@ const CLOSE_UP = { zoom: 3.7, narrowZoom: 4, milliseconds: 1_200 } as const;
 
 interface InteractiveMapOptions {
   readonly scene: MapScene;
-  readonly look: MapRenderer;
+  readonly renderer: MapRenderer;
   readonly surface: HTMLElement;
   readonly canvas: HTMLCanvasElement;
 }
@@ -78,7 +78,7 @@ export class InteractiveMap {
   constructor(parts: InteractiveMapOptions) {
     const { scene, surface } = parts;
     this.#parts = parts;
-    this.#names = new AreaLabels(parts.look.names);
+    this.#names = new AreaLabels(parts.renderer.names);
     this.#zoom = zoom<HTMLElement, unknown>()
       .scaleExtent([1, MAX_ZOOM])
       .clickDistance(4)
@@ -101,8 +101,8 @@ export class InteractiveMap {
     this.#listen();
     const overlays = [hintElement() ?? surface, ...textsOver(surface)];
     this.#surface = new CanvasSurface(surface, () => this.#resize(), {
-      around: overlays,
-      mostResolution: MAP_RESOLUTION,
+      otherObserved: overlays,
+      maxPixelRatio: MAP_RESOLUTION,
     });
     this.#canvas = this.#fittedCanvas();
     this.#stops.push(
@@ -132,7 +132,7 @@ export class InteractiveMap {
     select(this.#parts.surface).call(this.#zoom.scaleBy, factor);
   }
 
-  home(): void {
+  resetView(): void {
     select(this.#parts.surface).call(this.#zoom.transform, zoomIdentity);
   }
 
@@ -150,7 +150,7 @@ export class InteractiveMap {
         .translate(-point.x, -point.y);
     select(this.#parts.surface)
       .transition()
-      .duration(this.#surface.isStill ? 0 : CLOSE_UP.milliseconds)
+      .duration(this.#surface.reducesMotion ? 0 : CLOSE_UP.milliseconds)
       .call(this.#zoom.transform, zoomed ?? zoomIdentity);
   }
 
@@ -179,8 +179,9 @@ export class InteractiveMap {
       surface.setAttribute("data-cross", isHeld ? "held" : this.#isOnCross(event) ? "near" : "");
     });
     const release = () => {
-      const { dropped } = this.#parts.scene.store.getState();
-      if (isHeld && dropped?.vector === undefined && dropped !== undefined) this.#choosePlace(dropped);
+      const { droppedMarker } = this.#parts.scene.store.getState();
+      if (isHeld && droppedMarker?.vector === undefined && droppedMarker !== undefined)
+        this.#choosePlace(droppedMarker);
       isHeld = false;
     };
     listen("pointerup", release);
@@ -205,11 +206,11 @@ export class InteractiveMap {
   #holdAt(point: Point): void {
     const { scene } = this.#parts;
     this.#point(undefined);
-    scene.store.setState({ dropped: { ...this.#placeAt(point), vector: undefined } });
+    scene.store.setState({ droppedMarker: { ...this.#placeAt(point), vector: undefined } });
   }
 
   #isOnCross(event: MouseEvent): boolean {
-    const cross = this.#cross.at;
+    const cross = this.#cross.lastPoint;
     if (cross === undefined || !this.#model.isLaidOut) return false;
     return distance(pixelAt(cross, this.#fit(this.#model)), this.#offset(event)) < HIT_RADIUS_PX;
   }
@@ -221,20 +222,20 @@ export class InteractiveMap {
 
   /** Scale of all sizes: 1 on a typical desktop, less on a phone, where points are closer together. */
   get #unit(): number {
-    return this.#surface.palette.grow * (this.#canvas.width < 600 ? 0.78 : 1);
+    return this.#surface.palette.markScale * (this.#canvas.width < 600 ? 0.78 : 1);
   }
 
   /** Size of the points relative to a typical desktop. It increases with the zoom. */
   get #mark(): number {
     const { width, height } = this.#canvas;
-    const { grow } = this.#surface.palette;
-    const size = Math.max(0.55, Math.sqrt(width * height) / (REFERENCE_SIZE_PX * grow));
-    return grow * Math.min(1, size * Math.sqrt(this.#transform.k));
+    const { markScale } = this.#surface.palette;
+    const size = Math.max(0.55, Math.sqrt(width * height) / (REFERENCE_SIZE_PX * markScale));
+    return markScale * Math.min(1, size * Math.sqrt(this.#transform.k));
   }
 
   #fittedCanvas(): MapCanvas {
     const { size, palette } = this.#surface;
-    const share = Math.sqrt(size.width * size.height) / (REFERENCE_SIZE_PX * palette.grow);
+    const share = Math.sqrt(size.width * size.height) / (REFERENCE_SIZE_PX * palette.markScale);
     return new MapCanvas(this.#parts.canvas, this.#surface, ICON_RADIUS_PX * clampBetween(0.6, share, 1));
   }
 
@@ -272,7 +273,7 @@ export class InteractiveMap {
   #reachOf({ size }: MapModel): number {
     const { width, height } = this.#canvas;
     const between = Math.sqrt((width * height) / Math.max(1, size));
-    return Math.min(SHADING_RADIUS.most * this.#unit, Math.max(SHADING_RADIUS.least, between * SHADING_RADIUS.share));
+    return Math.min(SHADING_RADIUS.max * this.#unit, Math.max(SHADING_RADIUS.min, between * SHADING_RADIUS.share));
   }
 
   #homeFit(model: MapModel): MapTransform {
@@ -287,12 +288,12 @@ export class InteractiveMap {
   #newHome(model: MapModel): MapTransform {
     const { width, height } = this.#canvas;
     const { scene } = this.#parts;
-    const { layouts } = model;
+    const { layoutVersion } = model;
     const isLesson = selectLessonProgress(scene.services.store.getState()) !== undefined;
-    const [taken, reach, unit] = [this.#occupiedBoxes, this.#reachOf(model), this.#unit];
-    const fit = fitMapToWindow(model, { width, height, taken, reach, unit, isTold: isLesson });
+    const [occupiedBoxes, regionRadius, textScale] = [this.#occupiedBoxes, this.#reachOf(model), this.#unit];
+    const fit = fitMapToWindow(model, { width, height, occupiedBoxes, regionRadius, textScale, isInLesson: isLesson });
     // The small maps may already have been drawn with the former positions.
-    if (model.layouts !== layouts) scene.repaint();
+    if (model.layoutVersion !== layoutVersion) scene.repaint();
     return fit;
   }
 
@@ -311,7 +312,7 @@ export class InteractiveMap {
     if (!model.isLaidOut || model.size === 0) return undefined;
     const fit = this.#fit(model);
     const units = reach / Math.min(fit.scaleX, fit.scaleY);
-    return nearestShownItems(model, store.getState().large, this.#placeAt(point), 1, units)[0];
+    return nearestShownItems(model, store.getState().shownReplica, this.#placeAt(point), 1, units)[0];
   }
 
   #chooseAt(point: Point, reach: number): void {
@@ -322,42 +323,54 @@ export class InteractiveMap {
 
   #choosePlace(point: Point): void {
     const { scene } = this.#parts;
-    const around = nearestShownItems(scene.model, scene.store.getState().large, point, HIGHLIGHT_COUNT);
-    if (around.length > 0) searchFromMap(scene, { kind: "place", around, at: { x: point.x, y: point.y } });
+    const neighbours = nearestShownItems(scene.model, scene.store.getState().shownReplica, point, HIGHLIGHT_COUNT);
+    if (neighbours.length > 0) searchFromMap(scene, { kind: "place", neighbours, point: { x: point.x, y: point.y } });
   }
 
   #paint(model: MapModel): boolean {
-    const { scene, look } = this.#parts;
-    const { large, listed, dropped } = scene.store.getState();
+    const { scene, renderer } = this.#parts;
+    const { shownReplica, listKind, droppedMarker } = scene.store.getState();
     const { context: canvas, width, height } = this.#canvas;
     if (!model.isLaidOut || canvas === null) return false;
-    const fit = this.#fit(model);
-    const home = this.#homeFit(model);
+    const transform = this.#fit(model);
+    const baseTransform = this.#homeFit(model);
     const { k } = this.#transform;
-    const unit = this.#unit;
-    const context: MapPaintContext = { canvas, colours: this.#surface.palette, width, height, unit, mark: this.#mark };
+    const uiScale = this.#unit;
+    const context: MapPaintContext = {
+      canvas,
+      colours: this.#surface.palette,
+      width,
+      height,
+      uiScale,
+      markScale: this.#mark,
+    };
     // The colour dataset has no shaded areas, unless they show shards.
-    const isBare = model.isOfColours && model.shards === undefined;
-    const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * unit);
-    const isUnfinished = this.#canvas.paint(look.points(model), fit, this.#isAnimating, reach);
-    const titles = paintSpaces(context, model, fit);
-    const overlay = look.asked(model);
-    const isHeld = dropped !== undefined && dropped.vector === undefined;
-    const cross = this.#cross.towards(overlay?.cross, isHeld || this.#surface.isStill, model.layouts);
-    const crossAt = cross && pixelAt(cross, fit);
-    const standings = model.standingsOf(large);
-    const labelled = { home, reach: this.#reachOf(model), taken: this.#occupiedBoxes, standings };
-    const names = this.#names.at(context, model, labelled, fit, isBare ? labelled.reach : reach);
-    paintOverlay(context, scene, look, {
-      fit,
+    const isBare = model.isColourMap && model.shards === undefined;
+    const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * uiScale);
+    const isUnfinished = this.#canvas.paint(renderer.points(model), transform, this.#isAnimating, reach);
+    const titles = paintSpaces(context, model, transform);
+    const overlay = renderer.getOverlay(model);
+    const isHeld = droppedMarker !== undefined && droppedMarker.vector === undefined;
+    const cross = this.#cross.moveTowards(overlay?.cross, isHeld || this.#surface.reducesMotion, model.layoutVersion);
+    const crossAt = cross && pixelAt(cross, transform);
+    const itemStates = model.itemStatesOf(shownReplica);
+    const labelled = {
+      baseTransform,
+      regionRadius: this.#reachOf(model),
+      occupiedBoxes: this.#occupiedBoxes,
+      itemStates,
+    };
+    const names = this.#names.labelsAt(context, model, labelled, transform, isBare ? labelled.regionRadius : reach);
+    paintOverlay(context, scene, renderer, {
+      transform,
       cross: crossAt,
-      lit: overlay?.lit ?? [],
+      highlights: overlay?.highlights ?? [],
       areas: names,
-      taken: [...this.#occupiedBoxes, ...titles],
-      wordsEnd: overlay?.isOfWords === true && k === 1 ? this.#wordsEnd : undefined,
+      occupiedBoxes: [...this.#occupiedBoxes, ...titles],
+      queryTextEnd: overlay?.isTextQuery === true && k === 1 ? this.#wordsEnd : undefined,
     });
     // While the map moves, nobody reads the list. It is updated when the movement ends.
-    if (listed === "inSight" && !this.#isAnimating) this.#lister.request();
+    if (listKind === "inSight" && !this.#isAnimating) this.#lister.request();
     return isUnfinished || this.#cross.isMoving;
   }
 
@@ -366,7 +379,13 @@ export class InteractiveMap {
     if (!model.isLaidOut) return;
     const { width, height } = this.#canvas;
     store.setState({
-      inSight: listVisibleItems(model, this.#fit(model), model.standingsOf(store.getState().large), width, height),
+      visibleItems: listVisibleItems(
+        model,
+        this.#fit(model),
+        model.itemStatesOf(store.getState().shownReplica),
+        width,
+        height,
+      ),
     });
   }
 }

@@ -21,43 +21,43 @@ export function measureItemLabel(context: MapPaintContext, item: HighlightedItem
     measureTextWidth(context, name, { size: NAME_SIZE }),
     measureTextWidth(context, note, { size: NOTE_SIZE }),
   );
-  const height = 1.25 * (note === "" ? NAME_SIZE : NAME_SIZE + NOTE_SIZE) * context.unit;
-  return { ...item, ...point, width: width + 2 * PADDING * context.unit, height };
+  const height = 1.25 * (note === "" ? NAME_SIZE : NAME_SIZE + NOTE_SIZE) * context.uiScale;
+  return { ...item, ...point, width: width + 2 * PADDING * context.uiScale, height };
 }
 
 /** Draws the line from an item to its label. */
-export function paintCallout({ canvas, colours, unit }: MapPaintContext, label: PlacedItemLabel): void {
+export function paintCallout({ canvas, colours, uiScale }: MapPaintContext, label: PlacedItemLabel): void {
   canvas.strokeStyle = label.tone === "amberText" ? colours.amberText : colours.ink3;
-  canvas.lineWidth = 1.3 * unit;
-  paintLine(canvas, label, calloutEnd(label, label.box, 1.25 * NAME_SIZE * unit));
+  canvas.lineWidth = 1.3 * uiScale;
+  paintLine(canvas, label, calloutEnd(label, label.box, 1.25 * NAME_SIZE * uiScale));
 }
 
 /** Paints a ring around an item, and the icon of `state` if the item has no dot of its own. */
 export function paintRing(context: MapPaintContext, { x, y }: Point, state: ReplicaItemState | undefined): void {
-  const { canvas, colours, unit, mark } = context;
+  const { canvas, colours, uiScale, markScale } = context;
   canvas.translate(x, y);
-  if (state !== undefined) paintStateIcon(canvas, state, ICON_RADIUS * mark, colours);
+  if (state !== undefined) paintStateIcon(canvas, state, ICON_RADIUS * markScale, colours);
   canvas.strokeStyle = colours.ink;
-  canvas.lineWidth = 2 * unit;
+  canvas.lineWidth = 2 * uiScale;
   canvas.beginPath();
-  canvas.arc(0, 0, MARK_RADIUS_PX.ring * mark, 0, 2 * Math.PI);
+  canvas.arc(0, 0, MARK_RADIUS_PX.ring * markScale, 0, 2 * Math.PI);
   canvas.stroke();
   canvas.translate(-x, -y);
 }
 
 export function paintItemLabel(context: MapPaintContext, label: PlacedItemLabel, isInverted: boolean): void {
-  const { canvas, colours, unit } = context;
+  const { canvas, colours, uiScale } = context;
   const { box, name, note, tone } = label;
-  const style = isInverted ? { colour: colours.surface, isBare: true } : { colour: colours[tone] };
+  const style = isInverted ? { colour: colours.surface, omitsOutline: true } : { colour: colours[tone] };
   if (isInverted) {
     canvas.fillStyle = colours[tone];
     canvas.fillRect(box.x, box.y, box.width, box.height);
   }
   const isLeft = box.x + box.width / 2 < label.x;
-  const x = isLeft ? box.x + box.width - PADDING * unit : box.x + PADDING * unit;
+  const x = isLeft ? box.x + box.width - PADDING * uiScale : box.x + PADDING * uiScale;
   canvas.textAlign = isLeft ? "right" : "left";
-  paintText(context, name, { x, y: box.y + 0.95 * NAME_SIZE * unit }, { ...style, size: NAME_SIZE });
-  const y = box.y + (1.25 * NAME_SIZE + 0.9 * NOTE_SIZE) * unit;
+  paintText(context, name, { x, y: box.y + 0.95 * NAME_SIZE * uiScale }, { ...style, size: NAME_SIZE });
+  const y = box.y + (1.25 * NAME_SIZE + 0.9 * NOTE_SIZE) * uiScale;
   if (note !== "") paintText(context, note, { x, y }, { ...style, size: NOTE_SIZE, weight: 500 });
   canvas.textAlign = "left";
 }

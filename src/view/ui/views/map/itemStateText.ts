@@ -20,14 +20,14 @@ export function describeItemState(model: MapModel, filter: MapReplicaFilter, pos
   const replicas = (model.holdings?.replicas ?? []).filter(
     ({ alive, replicaId }) => alive && (filter === "all" || filter === replicaId),
   );
-  const states = replicas.map(({ replicaId }) => ({ replicaId, holding: model.standingAt(replicaId, position) }));
-  const kinds = [...new Set(states.map(({ holding }) => holding))];
+  const states = replicas.map(({ replicaId }) => ({ replicaId, itemState: model.itemStateAt(replicaId, position) }));
+  const kinds = [...new Set(states.map(({ itemState }) => itemState))];
   return kinds
     .flatMap((kind) => {
       if (kind === "held") return [];
       return [
         STATE_PHRASES[kind](
-          formatNames(states.filter(({ holding }) => holding === kind).map(({ replicaId }) => replicaId)),
+          formatNames(states.filter(({ itemState }) => itemState === kind).map(({ replicaId }) => replicaId)),
         ),
       ];
     })

@@ -12,10 +12,10 @@ const SQUARE_POINTS_THRESHOLD = 2_500;
 /** Size of the additional margin of the hidden canvas on every side, as a share of the visible size. */
 const OVERSCAN_RATIO = 0.3;
 /**
- * While zooming, the offscreen canvas is scaled rather than repainted for `least` milliseconds or `share` times the
+ * While zooming, the offscreen canvas is scaled rather than repainted for `min` milliseconds or `costFactor` times the
  * last paint's duration, whichever is longer.
  */
-const REPAINT_DELAY = { least: 120, share: 4 };
+const REPAINT_DELAY = { min: 120, costFactor: 4 };
 
 /** Limit of canvas pixels for each CSS pixel of a map, whose hidden canvas is large. */
 export const MAP_RESOLUTION = 2;
@@ -24,9 +24,9 @@ interface Layer {
   readonly canvas: HTMLCanvasElement;
   readonly context: CanvasRenderingContext2D;
   key: string;
-  fit: MapTransform;
+  transform: MapTransform;
   paintedAt: number;
-  took: number;
+  paintMs: number;
 }
 
 function sameScale(a: MapTransform, b: MapTransform): boolean {
@@ -58,7 +58,7 @@ export class MapCanvas {
     this.#canvas = canvas;
     this.#colours = palette;
     this.#ratio = resolution;
-    this.#radius = radius * palette.grow;
+    this.#radius = radius * palette.markScale;
     fitCanvas(canvas, size, resolution);
   }
 
@@ -74,13 +74,13 @@ export class MapCanvas {
     context.clearRect(0, 0, this.#canvas.width, this.#canvas.height);
     if (layer === undefined) return false;
     // The upper left corner of the hidden canvas is outside the visible part by the size of the margin.
-    const zoomRatio = fit.scaleX / layer.fit.scaleX;
-    const x = fit.shiftX - (layer.fit.shiftX + OVERSCAN_RATIO * this.width) * zoomRatio;
-    const y = fit.shiftY - (layer.fit.shiftY + OVERSCAN_RATIO * this.height) * zoomRatio;
+    const zoomRatio = fit.scaleX / layer.transform.scaleX;
+    const x = fit.shiftX - (layer.transform.shiftX + OVERSCAN_RATIO * this.width) * zoomRatio;
+    const y = fit.shiftY - (layer.transform.shiftY + OVERSCAN_RATIO * this.height) * zoomRatio;
     const { canvas } = layer;
     context.drawImage(canvas, x * this.#ratio, y * this.#ratio, canvas.width * zoomRatio, canvas.height * zoomRatio);
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
-    return !sameScale(layer.fit, fit);
+    return !sameScale(layer.transform, fit);
   }
 
   #layerFor(points: MapPoints, fit: MapTransform, isMoving: boolean, regionRadius: number): Layer | undefined {
@@ -88,12 +88,13 @@ export class MapCanvas {
     if (layer === undefined) return undefined;
     this.#layer = layer;
     const isStale = layer.key !== points.key;
-    const isStretched = !sameScale(layer.fit, fit);
+    const isStretched = !sameScale(layer.transform, fit);
     const isPannedOut =
-      Math.abs(layer.fit.shiftX - fit.shiftX) > OVERSCAN_RATIO * this.width ||
-      Math.abs(layer.fit.shiftY - fit.shiftY) > OVERSCAN_RATIO * this.height;
+      Math.abs(layer.transform.shiftX - fit.shiftX) > OVERSCAN_RATIO * this.width ||
+      Math.abs(layer.transform.shiftY - fit.shiftY) > OVERSCAN_RATIO * this.height;
     const mayWait =
-      isMoving && performance.now() - layer.paintedAt < Math.max(REPAINT_DELAY.least, REPAINT_DELAY.share * layer.took);
+      isMoving &&
+      performance.now() - layer.paintedAt < Math.max(REPAINT_DELAY.min, REPAINT_DELAY.costFactor * layer.paintMs);
     if (isStale || (isStretched ? !mayWait : isPannedOut)) this.#paintLayer(layer, points, fit, regionRadius);
     return layer;
   }
@@ -103,13 +104,13 @@ export class MapCanvas {
     canvas.width = Math.ceil(this.#canvas.width * (1 + 2 * OVERSCAN_RATIO));
     canvas.height = Math.ceil(this.#canvas.height * (1 + 2 * OVERSCAN_RATIO));
     const context = canvas.getContext("2d");
-    const fit = { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 };
-    return context === null ? undefined : { canvas, context, key: "", fit, paintedAt: 0, took: 0 };
+    const transform = { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 };
+    return context === null ? undefined : { canvas, context, key: "", transform, paintedAt: 0, paintMs: 0 };
   }
 
   #paintLayer(layer: Layer, points: MapPoints, fit: MapTransform, regionRadius: number): void {
     const startedAt = performance.now();
-    const { places, standings, size, key, fillOf, paintHeld } = points;
+    const { coordinates, itemStates, size, key, fillOf, paintNormalItems } = points;
     const { context, canvas } = layer;
     const [left, top] = [OVERSCAN_RATIO * this.width, OVERSCAN_RATIO * this.height];
     const [layerWidth, layerHeight] = [canvas.width / this.#ratio, canvas.height / this.#ratio];
@@ -119,13 +120,13 @@ export class MapCanvas {
     const heldItems: BasePointLayer["items"][number][] = [];
     const margin = Math.max(9, regionRadius);
     for (let position = 0; position < size; position += 1) {
-      const code = standings[position] ?? 0;
+      const code = itemStates[position] ?? 0;
       if (code === 0) continue;
-      const x = (places[2 * position] ?? 0) * fit.scaleX + fit.shiftX + left;
-      const y = (places[2 * position + 1] ?? 0) * fit.scaleY + fit.shiftY + top;
+      const x = (coordinates[2 * position] ?? 0) * fit.scaleX + fit.shiftX + left;
+      const y = (coordinates[2 * position + 1] ?? 0) * fit.scaleY + fit.shiftY + top;
       if (x < -margin || y < -margin || x > layerWidth + margin || y > layerHeight + margin) continue;
       regionPoints.push(x, y);
-      if (paintHeld !== undefined) heldItems.push({ x, y, position });
+      if (paintNormalItems !== undefined) heldItems.push({ x, y, position });
       const fill = code === HELD_CODE ? fillOf?.(position) : undefined;
       if (fill !== undefined) {
         colouredPoints.push([x, y, fill]);
@@ -138,20 +139,20 @@ export class MapCanvas {
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
     context.clearRect(0, 0, layerWidth, layerHeight);
     const radius = this.#pointRadius(regionRadius);
-    if (paintHeld !== undefined)
-      paintHeld({ context, colours: this.#colours, items: heldItems, reach: regionRadius, radius });
+    if (paintNormalItems !== undefined)
+      paintNormalItems({ context, colours: this.#colours, items: heldItems, regionRadius, radius });
     else if (regionRadius > 0) this.#paintIslands(context, regionPoints, regionRadius);
     this.#paintColoured(context, colouredPoints);
     for (const itemState of STATES_WITH_ICONS) {
       const statePoints = pointsByState.get(REPLICA_ITEM_STATES.indexOf(itemState));
       if (statePoints === undefined) continue;
       if (itemState !== "held") this.#paintSigns(context, itemState, statePoints);
-      else if (paintHeld === undefined) this.#paintNormalItems(context, statePoints, radius);
+      else if (paintNormalItems === undefined) this.#paintNormalItems(context, statePoints, radius);
     }
     layer.key = key;
-    layer.fit = fit;
+    layer.transform = fit;
     layer.paintedAt = performance.now();
-    layer.took = layer.paintedAt - startedAt;
+    layer.paintMs = layer.paintedAt - startedAt;
   }
 
   /**

@@ -42,7 +42,7 @@ export class MapLoader {
     this.#model = this.#newModel();
     this.#stopPolling = pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
-      ask: () => (this.#canAsk() ? this.#fetchItems() : undefined),
+      runQuery: () => (this.#canAsk() ? this.#fetchItems() : undefined),
       onAnswer: (holdings) => void this.#applyItems(holdings),
       onProblem: (error) => this.#fail(error),
       onOutdated: reportOutdated,
@@ -80,9 +80,9 @@ export class MapLoader {
   #fetchItems(): Promise<Holdings | ShardedItems> {
     const { session, store } = this.#services;
     const state = store.getState();
-    if (this.#model.isOfColours !== (state.config?.workload.dataset === "colours")) this.#model = this.#newModel();
-    const { known } = this.#model;
-    return isShardOverview(state) ? session.ask("storeItems", known) : session.ask("holdings", known);
+    if (this.#model.isColourMap !== (state.config?.workload.dataset === "colours")) this.#model = this.#newModel();
+    const { cursor } = this.#model;
+    return isShardOverview(state) ? session.query("storeItems", cursor) : session.query("holdings", cursor);
   }
 
   async #applyItems(holdings: Holdings | ShardedItems): Promise<void> {
@@ -90,7 +90,7 @@ export class MapLoader {
     if ("shards" in holdings) this.#cooldown = { until: performance.now() + DELAY_PER_ITEM_MS * holdings.size, runId };
     this.#isLayingOut = true;
     try {
-      this.#model.take(holdings);
+      this.#model.update(holdings);
       await this.#layOut();
       this.#publish();
     } catch (error) {
@@ -102,7 +102,7 @@ export class MapLoader {
 
   #fail(error: unknown): void {
     // The error of an aborted computation also ends here, after the map was closed.
-    if (!this.#isClosed) this.#store.setState({ stage: { kind: "failed", problem: errorMessage(error) } });
+    if (!this.#isClosed) this.#store.setState({ loadStatus: { kind: "failed", problem: errorMessage(error) } });
   }
 
   /** Computes positions for a new run. If that fails, the next answer of the session tries again. */
@@ -114,15 +114,19 @@ export class MapLoader {
     this.#arrangeAbort = undefined;
     this.#store.setState({ arrangement: { kind: "none" } });
     const embedding = this.#services.store.getState().config?.workload.embedding;
-    const { placeOf, kept, all } = getProductPositions(embedding === "meaning" ? "meaning" : "letters");
-    const byProductName: PositionLookup = (_, { name }) => placeOf(name);
-    if (2 * model.knownIn(byProductName) > model.size) {
-      model.arrange(byProductName, all);
-      this.#store.setState({ arrangement: { kind: "there", kept } });
+    const {
+      positionOf,
+      preservedShare: kept,
+      coordinates,
+    } = getProductPositions(embedding === "meaning" ? "meaning" : "letters");
+    const byProductName: PositionLookup = (_, { name }) => positionOf(name);
+    if (2 * model.countArranged(byProductName) > model.size) {
+      model.arrange(byProductName, coordinates);
+      this.#store.setState({ arrangement: { kind: "there", keptFraction: kept } });
       return;
     }
-    const report = (share: number) => {
-      if (!this.#isClosed) this.#store.setState({ stage: { kind: "laying", share, items: model.size } });
+    const report = (progress: number) => {
+      if (!this.#isClosed) this.#store.setState({ loadStatus: { kind: "laying", progress, items: model.size } });
     };
     report(0);
     const plane = await runPca(model.rows, model.dimension, report, this.#end.signal);
@@ -140,18 +144,20 @@ export class MapLoader {
     const report = (arrangement: ArrangementStatus) => {
       if (!this.#isClosed && this.#arrangeAbort === control) this.#store.setState({ arrangement });
     };
-    report({ kind: "working", share: 0 });
+    report({ kind: "working", progress: 0 });
     try {
-      const onProgress = (share: number) => report({ kind: "working", share });
+      const onProgress = (progress: number) => report({ kind: "working", progress });
       const worker = new Worker(new URL("./placesWorker.ts", import.meta.url), { type: "module", name: "places" });
       const request = { rows: model.rows.slice(), dimension: model.dimension };
-      const { places, kept } = await runWorkerTask<ArrangementResult>(worker, request, onProgress, signal);
+      const { coordinates, keptFraction } = await runWorkerTask<ArrangementResult>(worker, request, onProgress, signal);
       const positions = new Map(ids.map((id, position) => [id, position]));
       model.arrange((id) => {
         const position = positions.get(id);
-        return position === undefined ? undefined : [places[2 * position] ?? 0, places[2 * position + 1] ?? 0];
-      }, places);
-      report({ kind: "there", kept });
+        return position === undefined
+          ? undefined
+          : [coordinates[2 * position] ?? 0, coordinates[2 * position + 1] ?? 0];
+      }, coordinates);
+      report({ kind: "there", keptFraction });
       if (this.#model === model) this.#publish();
     } catch (error) {
       report(signal.aborted ? { kind: "cancelled" } : { kind: "failed", problem: errorMessage(error) });
@@ -160,7 +166,7 @@ export class MapLoader {
 
   #publish(): void {
     if (this.#isClosed) return;
-    this.#store.setState({ stage: { kind: "shown" }, version: this.#model.version });
+    this.#store.setState({ loadStatus: { kind: "shown" }, version: this.#model.version });
     this.#onChange(this.#model);
   }
 }

@@ -28,15 +28,15 @@ import type { Palette } from "../../drawing/figures/palette.ts";
 import { areSame, countByModel, markLostItems, shardedItemStates, tallyOf } from "./itemStates.ts";
 
 export interface MapPoints {
-  readonly places: Float64Array;
-  readonly standings: Uint8Array;
+  readonly coordinates: Float64Array;
+  readonly itemStates: Uint8Array;
   readonly size: number;
   /** A cache key that changes with the positions or states. */
   readonly key: string;
   /** Overrides the fill of colour items and re-embedded items. Others are coloured by state. */
   readonly fillOf?: (position: number) => string | undefined;
   /** Draws the items in their normal state, and the coloured areas below them, in place of the usual grey points. */
-  readonly paintHeld?: (layer: BasePointLayer) => void;
+  readonly paintNormalItems?: (layer: BasePointLayer) => void;
 }
 
 /** The items in their normal state, with their positions on a canvas in CSS pixels. */
@@ -44,8 +44,8 @@ export interface BasePointLayer {
   readonly context: CanvasRenderingContext2D;
   readonly colours: Palette;
   readonly items: readonly (Point & { readonly position: number })[];
-  /** Radii in CSS pixels: `reach` of the coloured area around an item, `radius` of the item's point. */
-  readonly reach: number;
+  /** Radii in CSS pixels: `regionRadius` of the coloured area around an item, `radius` of the item's point. */
+  readonly regionRadius: number;
   readonly radius: number;
 }
 
@@ -86,7 +86,7 @@ function ensureCapacity<T extends Float32Array | Float64Array>(
 export class MapModel {
   /** Incremented on every visible change. */
   version = 0;
-  known: HoldingsCursor = INITIAL_HOLDINGS_CURSOR;
+  cursor: HoldingsCursor = INITIAL_HOLDINGS_CURSOR;
   size = 0;
   dimension = 0;
   readonly ids: string[] = [];
@@ -100,10 +100,10 @@ export class MapModel {
   spaces: EmbeddingSpaces | undefined;
   #areSpacesStacked = false;
   /** The positions of all items in map units, with two numbers for each. */
-  places = new Float64Array(0);
+  coordinates = new Float64Array(0);
   extent: Extent = { left: 0, top: 0, right: 1, bottom: 1 };
   /** True for a dataset of colours. Its map shows hue and lightness. */
-  readonly isOfColours: boolean;
+  readonly isColourMap: boolean;
   holdings: Holdings | undefined;
   /** Each item's shard, by item index. Only defined for a sharded cluster. */
   shards: Uint8Array | undefined;
@@ -111,7 +111,7 @@ export class MapModel {
   /** For each replica, a counter for changes in the states of its items. */
   readonly #revisions = new Map<ReplicaId, number>();
   /** A counter of changes of positions. */
-  layouts = 0;
+  layoutVersion = 0;
   #rows = new Float32Array(0);
   plane: PcaPlane | undefined;
   #arrangement: PositionLookup | undefined;
@@ -119,14 +119,14 @@ export class MapModel {
   readonly #hasSpot = new Set<number>();
   /** The positions of all items before the map was rotated. */
   #unrotated = new Float64Array(0);
-  turn = NO_ROTATION;
+  rotation = NO_ROTATION;
   #frame: Float64Array | undefined;
   #arrangements = 0;
   #worstStates: Uint8Array | undefined;
   #tree: Quadtree<number> | undefined;
 
   constructor(isColourMap: boolean) {
-    this.isOfColours = isColourMap;
+    this.isColourMap = isColourMap;
   }
 
   get isArranged(): boolean {
@@ -134,11 +134,11 @@ export class MapModel {
   }
 
   get isLaidOut(): boolean {
-    return this.isOfColours || this.plane !== undefined || this.#arrangement !== undefined;
+    return this.isColourMap || this.plane !== undefined || this.#arrangement !== undefined;
   }
 
   get #hasTwoSpaces(): boolean {
-    return !this.isOfColours && !this.itemsByModel.includes(0);
+    return !this.isColourMap && !this.itemsByModel.includes(0);
   }
 
   get rows(): Float32Array {
@@ -160,39 +160,39 @@ export class MapModel {
     return this.payloads[position]?.name ?? "";
   }
 
-  take(holdings: Holdings | ShardedItems): void {
-    const { news, size } = holdings;
-    if (holdings.known.epoch !== this.known.epoch) this.#forget();
+  update(holdings: Holdings | ShardedItems): void {
+    const { updates, size } = holdings;
+    if (holdings.cursor.epoch !== this.cursor.epoch) this.#forget();
     const [previous, sizeBefore] = [this.holdings, this.size];
-    this.known = holdings.known;
+    this.cursor = holdings.cursor;
     this.size = size;
-    if (news.ids.length > 0) {
-      this.dimension = news.dimension;
-      this.#rows = ensureCapacity(this.#rows, size * news.dimension, (length) => new Float32Array(length));
-      this.places = ensureCapacity(this.places, 2 * size, (length) => new Float64Array(length));
+    if (updates.ids.length > 0) {
+      this.dimension = updates.dimension;
+      this.#rows = ensureCapacity(this.#rows, size * updates.dimension, (length) => new Float32Array(length));
+      this.coordinates = ensureCapacity(this.coordinates, 2 * size, (length) => new Float64Array(length));
       this.#unrotated = ensureCapacity(this.#unrotated, 2 * size, (length) => new Float64Array(length));
     }
-    for (const [index, id] of news.ids.entries()) {
-      const position = news.positions[index];
-      const payload = news.payloads[index];
+    for (const [index, id] of updates.ids.entries()) {
+      const position = updates.positions[index];
+      const payload = updates.payloads[index];
       if (position === undefined || payload === undefined) continue;
       this.ids[position] = id;
       this.payloads[position] = payload;
       this.positions.set(id, position);
-      if (news.areReembedded[index] === true) this.reembedded.add(position);
+      if (updates.areReembedded[index] === true) this.reembedded.add(position);
       else this.reembedded.delete(position);
       this.#rows.set(
-        news.embeddings.subarray(index * news.dimension, (index + 1) * news.dimension),
-        position * news.dimension,
+        updates.embeddings.subarray(index * updates.dimension, (index + 1) * updates.dimension),
+        position * updates.dimension,
       );
       if (this.isLaidOut) this.#placeItem(position);
     }
-    this.itemsByModel = "shards" in holdings ? [0, 0] : countByModel(holdings.truth, this.reembedded);
-    const hasMoved = news.ids.length > 0 || this.#hasTwoSpaces !== (this.spaces !== undefined);
+    this.itemsByModel = "shards" in holdings ? [0, 0] : countByModel(holdings.acknowledgedStates, this.reembedded);
+    const hasMoved = updates.ids.length > 0 || this.#hasTwoSpaces !== (this.spaces !== undefined);
     if (hasMoved && this.isLaidOut) this.#updateBounds();
     let isNew = hasMoved || sizeBefore !== size;
     if ("shards" in holdings) {
-      const itemStates = shardedItemStates(holdings.truth);
+      const itemStates = shardedItemStates(holdings.acknowledgedStates);
       isNew ||= this.#worstStates === undefined || !areSame(this.#worstStates, itemStates);
       this.#worstStates = itemStates;
       this.shards = holdings.shards;
@@ -200,13 +200,13 @@ export class MapModel {
       return;
     }
     this.holdings = holdings;
-    for (const { replicaId, alive, standings } of holdings.replicas) {
-      markLostItems(standings, holdings.truth);
+    for (const { replicaId, alive, itemStates } of holdings.replicas) {
+      markLostItems(itemStates, holdings.acknowledgedStates);
       const oldHoldings = previous?.replicas.find((replica) => replica.replicaId === replicaId);
-      if (oldHoldings?.alive === alive && areSame(oldHoldings.standings, standings)) continue;
+      if (oldHoldings?.alive === alive && areSame(oldHoldings.itemStates, itemStates)) continue;
       isNew = true;
       this.#revisions.set(replicaId, (this.#revisions.get(replicaId) ?? 0) + 1);
-      this.#tallies.set(replicaId, tallyOf(standings));
+      this.#tallies.set(replicaId, tallyOf(itemStates));
     }
     if (!isNew) return;
     this.#worstStates = undefined;
@@ -215,20 +215,20 @@ export class MapModel {
 
   /** A cache key that changes with the points and with the run. */
   keyOf(filter: MapReplicaFilter): string {
-    if (this.shards !== undefined) return `store ${this.known.epoch} ${this.layouts} ${this.version}`;
+    if (this.shards !== undefined) return `store ${this.cursor.epoch} ${this.layoutVersion} ${this.version}`;
     const revisions = filter === "all" ? [...this.#revisions.values()] : [this.#revisions.get(filter)];
-    return `${filter} ${this.known.epoch} ${this.layouts} ${revisions.join(" ")}`;
+    return `${filter} ${this.cursor.epoch} ${this.layoutVersion} ${revisions.join(" ")}`;
   }
 
   pointsOf(filter: MapReplicaFilter): MapPoints {
-    const { places, size, payloads } = this;
+    const { coordinates, size, payloads } = this;
     const fillOf = (position: number) => {
       const payload = payloads[position];
       if (payload?.kind === "colour") return payload.hex;
       return this.reembedded.has(position) ? REEMBEDDED_COLOUR : undefined;
     };
-    const points = { places, standings: this.standingsOf(filter), size, key: this.keyOf(filter) };
-    return this.isOfColours || this.reembedded.size > 0 ? { ...points, fillOf } : points;
+    const points = { coordinates, itemStates: this.itemStatesOf(filter), size, key: this.keyOf(filter) };
+    return this.isColourMap || this.reembedded.size > 0 ? { ...points, fillOf } : points;
   }
 
   countOf(replicaId: ReplicaId, itemState: ReplicaItemState): number {
@@ -253,22 +253,22 @@ export class MapModel {
   }
 
   /** The positions that decide how the map fits into its window, before its rotation. `key` changes with them. */
-  get frame(): { readonly places: Float64Array; readonly count: number; readonly key: string } {
-    const prefix = `${this.known.epoch} ${this.spaces !== undefined}`;
+  get frame(): { readonly coordinates: Float64Array; readonly count: number; readonly key: string } {
+    const prefix = `${this.cursor.epoch} ${this.spaces !== undefined}`;
     return this.#frame === undefined
-      ? { places: this.#unrotated, count: this.size, key: `${prefix} ${this.layouts}` }
-      : { places: this.#frame, count: this.#frame.length / 2, key: `${prefix} arranged ${this.#arrangements}` };
+      ? { coordinates: this.#unrotated, count: this.size, key: `${prefix} ${this.layoutVersion}` }
+      : { coordinates: this.#frame, count: this.#frame.length / 2, key: `${prefix} arranged ${this.#arrangements}` };
   }
 
-  knownIn(lookup: PositionLookup): number {
+  countArranged(lookup: PositionLookup): number {
     return this.payloads.filter((payload, position) => lookup(this.ids[position] ?? "", payload) !== undefined).length;
   }
 
   /** Rotates the whole map. Distances do not change. */
-  turnTo(rotation: MapRotation): void {
-    const { cosine, sine, mirror } = this.turn;
+  rotateTo(rotation: MapRotation): void {
+    const { cosine, sine, mirror } = this.rotation;
     if (rotation.cosine === cosine && rotation.sine === sine && rotation.mirror === mirror) return;
-    this.turn = rotation;
+    this.rotation = rotation;
     for (let position = 0; position < this.size; position += 1) this.#updateCoordinates(position);
     this.#updateBounds();
     this.version += 1;
@@ -294,13 +294,13 @@ export class MapModel {
   }
 
   /** The position of a vector on the map; undefined before items have positions. */
-  placeOf(values: Float32Array): readonly [number, number] | undefined {
+  coordinatesOf(values: Float32Array): readonly [number, number] | undefined {
     const projected = values.length === this.dimension ? this.#layVector(values) : undefined;
-    return projected && applyRotation(this.turn, ...projected);
+    return projected && applyRotation(this.rotation, ...projected);
   }
 
   #layVector(values: Float32Array): readonly [number, number] | undefined {
-    if (this.isOfColours) return hueAndLightness(values);
+    if (this.isColourMap) return hueAndLightness(values);
     if (this.#arrangement === undefined) return this.plane && projectOntoPlane(this.plane, values);
     const neighbours = nearestRows(this.rows, values, NEIGHBOURS, (row) => this.#hasSpot.has(row));
     const { x, y } = geometricMedian(
@@ -310,25 +310,25 @@ export class MapModel {
   }
 
   /** The state of every item in the displayed data, as one byte for each. */
-  standingsOf(filter: MapReplicaFilter): Uint8Array {
+  itemStatesOf(filter: MapReplicaFilter): Uint8Array {
     const replicas = this.holdings?.replicas ?? [];
     if (filter !== "all")
-      return replicas.find(({ replicaId }) => replicaId === filter)?.standings ?? new Uint8Array(this.size);
+      return replicas.find(({ replicaId }) => replicaId === filter)?.itemStates ?? new Uint8Array(this.size);
     this.#worstStates ??= worstItemStates(
-      replicas.filter(({ alive }) => alive).map(({ standings }) => standings),
+      replicas.filter(({ alive }) => alive).map(({ itemStates }) => itemStates),
       this.size,
     );
     return this.#worstStates;
   }
 
-  standingAt(filter: MapReplicaFilter, position: number): ReplicaItemState {
-    return REPLICA_ITEM_STATES[this.standingsOf(filter)[position] ?? 0] ?? "absent";
+  itemStateAt(filter: MapReplicaFilter, position: number): ReplicaItemState {
+    return REPLICA_ITEM_STATES[this.itemStatesOf(filter)[position] ?? 0] ?? "absent";
   }
 
   get tree(): Quadtree<number> {
     if (this.#tree === undefined) {
       const positions = Array.from({ length: this.size }, (_, position) => position);
-      this.#tree = buildQuadtree(this.places, positions);
+      this.#tree = buildQuadtree(this.coordinates, positions);
     }
     return this.#tree;
   }
@@ -345,19 +345,26 @@ export class MapModel {
   }
 
   #updateCoordinates(position: number): void {
-    const [x, y] = applyRotation(this.turn, this.#unrotated[2 * position] ?? 0, this.#unrotated[2 * position + 1] ?? 0);
+    const [x, y] = applyRotation(
+      this.rotation,
+      this.#unrotated[2 * position] ?? 0,
+      this.#unrotated[2 * position + 1] ?? 0,
+    );
     const point = this.spaces && this.reembedded.has(position) ? toOtherSpace(this.spaces, { x, y }) : { x, y };
-    this.places[2 * position] = point.x;
-    this.places[2 * position + 1] = point.y;
+    this.coordinates[2 * position] = point.x;
+    this.coordinates[2 * position + 1] = point.y;
   }
 
   /** Updates everything that depends on the positions. */
   #updateBounds(): void {
-    this.layouts += 1;
-    const { places, count } = this.frame;
+    this.layoutVersion += 1;
+    const { coordinates, count } = this.frame;
     const rotated = new Float64Array(2 * count);
     for (let index = 0; index < count; index += 1)
-      rotated.set(applyRotation(this.turn, places[2 * index] ?? 0, places[2 * index + 1] ?? 0), 2 * index);
+      rotated.set(
+        applyRotation(this.rotation, coordinates[2 * index] ?? 0, coordinates[2 * index + 1] ?? 0),
+        2 * index,
+      );
     const extent = extentOf(rotated, count);
     const spaces = this.#hasTwoSpaces ? separateSpaces(extent, this.#areSpacesStacked) : undefined;
     this.spaces = spaces;

@@ -9,34 +9,34 @@ import { buildQueryOverlay, type HighlightedItem, type QueryOverlay } from "./qu
 export interface MapRenderer {
   readonly names: AreaLabelStyle;
   readonly points: (model: MapModel) => MapPoints;
-  readonly asked: (model: MapModel) => QueryOverlay | undefined;
+  readonly getOverlay: (model: MapModel) => QueryOverlay | undefined;
   /** Draws one of the nearest items at the point 0, 0. */
-  readonly paintLit: (context: MapPaintContext, model: MapModel, item: HighlightedItem) => void;
+  readonly paintHighlight: (context: MapPaintContext, model: MapModel, item: HighlightedItem) => void;
   readonly noteOf: (model: MapModel, position: number) => string;
 }
 
 /** Renders either all replicas combined or the one that the user selected. */
 export function createReplicaMapRenderer({ store, services }: MapScene): MapRenderer {
-  const getFilter = () => store.getState().large;
+  const getFilter = () => store.getState().shownReplica;
   return {
     names: CATEGORY_LABEL_STYLE,
     points: (model) => model.pointsOf(getFilter()),
-    asked: (model) => {
+    getOverlay: (model) => {
       const { query, answeredQuery, comparison } = services.store.getState();
       return buildQueryOverlay(model, getFilter(), {
         query,
         answeredQuery,
         comparison,
-        dropped: store.getState().dropped,
+        droppedMarker: store.getState().droppedMarker,
       });
     },
-    paintLit: (context, model, { position, tone }) => {
+    paintHighlight: (context, model, { position, tone }) => {
       const colour = model.reembedded.has(position)
         ? REEMBEDDED_COLOUR
         : tone === "ink"
           ? undefined
           : context.colours.amberText;
-      paintNeighbour(context, model.standingAt(getFilter(), position), colour);
+      paintNeighbour(context, model.itemStateAt(getFilter(), position), colour);
     },
     noteOf: (model, position) => describeItemState(model, "all", position),
   };

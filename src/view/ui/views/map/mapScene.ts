@@ -30,7 +30,11 @@ export class MapScene {
         if (next.replicas !== before.replicas || next.mapReplica !== before.mapReplica) this.#showChosenReplica();
       }),
       store.subscribe((next, before) => {
-        if (next.large !== before.large || next.listed !== before.listed || next.dropped !== before.dropped)
+        if (
+          next.shownReplica !== before.shownReplica ||
+          next.listKind !== before.listKind ||
+          next.droppedMarker !== before.droppedMarker
+        )
           this.repaint();
       }),
     );
@@ -68,8 +72,8 @@ export class MapScene {
   /** When a run has fewer replicas, the large map must not show one that no longer exists. */
   #showChosenReplica(): void {
     const { replicas, mapReplica } = this.services.store.getState();
-    const large = replicas.find(({ replicaId }) => replicaId === mapReplica)?.replicaId ?? "all";
-    if (large !== this.store.getState().large) this.store.setState({ large });
+    const shownReplica = replicas.find(({ replicaId }) => replicaId === mapReplica)?.replicaId ?? "all";
+    if (shownReplica !== this.store.getState().shownReplica) this.store.setState({ shownReplica });
   }
 
   close(): void {

@@ -4,7 +4,7 @@ import type { MapReplicaFilter } from "./mapModel.ts";
 
 export type MapLoadStatus =
   | { readonly kind: "asking" }
-  | { readonly kind: "laying"; readonly share: number; readonly items: number }
+  | { readonly kind: "laying"; readonly progress: number; readonly items: number }
   | { readonly kind: "shown" }
   | { readonly kind: "failed"; readonly problem: string };
 
@@ -12,9 +12,9 @@ export type MapLoadStatus =
 export type ArrangementStatus =
   /** No arrangement: for colours, and for too few or too many items. The first positions stay. */
   | { readonly kind: "none" }
-  | { readonly kind: "working"; readonly share: number }
+  | { readonly kind: "working"; readonly progress: number }
   /** Share of each item's five most similar items that are among its ten nearest on the map. */
-  | { readonly kind: "there"; readonly kept: number }
+  | { readonly kind: "there"; readonly keptFraction: number }
   | { readonly kind: "cancelled" }
   | { readonly kind: "failed"; readonly problem: string };
 
@@ -27,15 +27,15 @@ export interface DroppedMarker {
 }
 
 export interface MapState {
-  readonly stage: MapLoadStatus;
+  readonly loadStatus: MapLoadStatus;
   readonly version: number;
-  readonly large: MapReplicaFilter;
+  readonly shownReplica: MapReplicaFilter;
   /** The content of the list: items that are wrong on some replica, or those in the visible part of the map. */
-  readonly listed: "differences" | "inSight";
-  readonly inSight: readonly number[];
+  readonly listKind: "differences" | "inSight";
+  readonly visibleItems: readonly number[];
   readonly zoom: number;
   readonly arrangement: ArrangementStatus;
-  readonly dropped: DroppedMarker | undefined;
+  readonly droppedMarker: DroppedMarker | undefined;
   /** True while the list is visible. Screen readers can always read it. */
   readonly showsList: boolean;
 }
@@ -44,14 +44,14 @@ export type MapStore = StoreApi<MapState>;
 
 export function createMapStore(): MapStore {
   return createStore<MapState>()(() => ({
-    stage: { kind: "asking" },
+    loadStatus: { kind: "asking" },
     version: 0,
-    large: "all",
-    listed: "differences",
-    inSight: [],
+    shownReplica: "all",
+    listKind: "differences",
+    visibleItems: [],
     zoom: 1,
     arrangement: { kind: "none" },
-    dropped: undefined,
+    droppedMarker: undefined,
     showsList: false,
   }));
 }

@@ -9,21 +9,21 @@ export class MarkerAnimation {
   #began = 0;
   #layout = -1;
   /** The position in map units at which the cross was last drawn; undefined when there was no cross. */
-  at: Point | undefined;
+  lastPoint: Point | undefined;
 
   get isMoving(): boolean {
-    return this.at !== undefined && this.at !== this.#to;
+    return this.lastPoint !== undefined && this.lastPoint !== this.#to;
   }
 
   /**
    * Returns the marker's current position on its way to `to`. Skips the animation if `skipsAnimation` is set or `layout`
    * changed.
    */
-  towards(to: Point | undefined, skipsAnimation: boolean, layout: number): Point | undefined {
+  moveTowards(to: Point | undefined, skipsAnimation: boolean, layout: number): Point | undefined {
     const now = performance.now();
     const isSame = to !== undefined && this.#to !== undefined && to.x === this.#to.x && to.y === this.#to.y;
     if (!isSame) {
-      this.#from = this.at;
+      this.#from = this.lastPoint;
       this.#to = to;
       this.#began = now;
     }
@@ -33,10 +33,10 @@ export class MarkerAnimation {
     const [from, end] = [this.#from, this.#to];
     if (from === undefined || end === undefined || hasArrived) {
       this.#from = undefined;
-      this.at = end;
+      this.lastPoint = end;
       return end;
     }
-    this.at = interpolatePoint(from, end, 1 - (1 - progress) ** 3);
-    return this.at;
+    this.lastPoint = interpolatePoint(from, end, 1 - (1 - progress) ** 3);
+    return this.lastPoint;
   }
 }

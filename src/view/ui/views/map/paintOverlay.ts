@@ -3,7 +3,7 @@
 import type { Box, Point } from "../../../layout/geometry.ts";
 import { arrangeMapLabels } from "../../../layout/search/arrangeMapLabels.ts";
 import type { PlacedMapLabel } from "../../../layout/search/mapLabels.ts";
-import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { itemPositionPx, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import { selectSceneItem } from "../../../store/lessons/lessonProgress.ts";
 import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
 import { BASELINE_RATIO } from "./areaLabels.ts";
@@ -18,28 +18,28 @@ const QUIET_OPACITY = 0.66;
 
 /** Positions are in CSS pixels. */
 interface Overlay {
-  readonly fit: MapTransform;
+  readonly transform: MapTransform;
   readonly cross: Point | undefined;
-  readonly lit: readonly HighlightedItem[];
+  readonly highlights: readonly HighlightedItem[];
   readonly areas: readonly PlacedMapLabel[];
   /** Other texts that lie over the map. */
-  readonly taken: readonly Box[];
+  readonly occupiedBoxes: readonly Box[];
   /** The start of the dotted line to the cross, if there is one. */
-  readonly wordsEnd: Point | undefined;
+  readonly queryTextEnd: Point | undefined;
 }
 
 export function paintOverlay(
   context: MapPaintContext,
   { model, store, services }: MapScene,
   renderer: MapRenderer,
-  { fit, cross, lit, areas, taken, wordsEnd }: Overlay,
+  { transform, cross, highlights, areas, occupiedBoxes, queryTextEnd }: Overlay,
 ): void {
   const state = services.store.getState();
   const measure = (item: HighlightedItem): MapItemLabel =>
-    measureItemLabel(context, item, itemPixel(model.places, item.position, fit));
-  const neighbours = lit.map(measure);
+    measureItemLabel(context, item, itemPositionPx(model.coordinates, item.position, transform));
+  const neighbours = highlights.map(measure);
   const findNeighbour = (position: number): HighlightedItem | undefined =>
-    lit.find((item) => item.position === position);
+    highlights.find((item) => item.position === position);
   const ringedItems = [selectSceneItem(state) ?? selectMarkedResult(state), state.pointedItem].map((id) => {
     const position = id === undefined ? undefined : model.positions.get(id);
     if (position === undefined) return undefined;
@@ -54,8 +54,11 @@ export function paintOverlay(
   });
   const [marked, hovered] = ringedItems;
   const results = neighbours.filter(({ isUnlabelled }) => isUnlabelled !== true);
-  const needsAreas = renderer.names.isNeeded;
-  const labels = arrangeMapLabels({ cross, results, marked, hovered, areas, needsAreas }, { ...context, taken });
+  const needsAreas = renderer.names.needsAllNames;
+  const labels = arrangeMapLabels(
+    { cross, results, marked, hovered, areas, needsAreas },
+    { ...context, occupiedBoxes },
+  );
 
   context.canvas.globalAlpha = cross === undefined || needsAreas ? 1 : QUIET_OPACITY;
   for (const { name, x, y, height } of labels.areas)
@@ -63,14 +66,18 @@ export function paintOverlay(
   context.canvas.globalAlpha = 1;
   for (const label of labels.items) paintCallout(context, label);
   if (cross !== undefined) {
-    if (wordsEnd !== undefined)
-      paintQueryConnector(context, wordsEnd, cross, [...labels.areas, ...labels.items.map(({ box }) => box)]);
-    paintQueryNeighbours(context, cross, neighbours, (item) => renderer.paintLit(context, model, item));
+    if (queryTextEnd !== undefined)
+      paintQueryConnector(context, queryTextEnd, cross, [...labels.areas, ...labels.items.map(({ box }) => box)]);
+    paintQueryNeighbours(context, cross, neighbours, (item) => renderer.paintHighlight(context, model, item));
     paintCross(context, cross);
   }
   for (const item of ringedItems.filter((label) => label !== undefined)) {
     const { position } = item;
-    paintRing(context, item, findNeighbour(position) ? undefined : model.standingAt(store.getState().large, position));
+    paintRing(
+      context,
+      item,
+      findNeighbour(position) ? undefined : model.itemStateAt(store.getState().shownReplica, position),
+    );
   }
   for (const label of labels.items) {
     const isRinged = ringedItems.some((item) => item?.position === label.position);

@@ -13,9 +13,9 @@ export interface MapPaintContext {
   readonly width: number;
   readonly height: number;
   /** Scale of all sizes: 1 on a typical desktop. */
-  readonly unit: number;
+  readonly uiScale: number;
   /** Scale of the points and the cross: 1 on a typical desktop, less on a small map. */
-  readonly mark: number;
+  readonly markScale: number;
 }
 
 /** Type size of an item's name in CSS pixels, before scaling. */
@@ -27,14 +27,14 @@ interface TextStyle {
   readonly weight?: number;
   readonly colour?: string;
   /** True for a text on a background of its own, which needs no outline. */
-  readonly isBare?: boolean;
+  readonly omitsOutline?: boolean;
 }
 
 function applyTextStyle(
-  { canvas, colours, unit }: MapPaintContext,
+  { canvas, colours, uiScale }: MapPaintContext,
   { size, weight = 600, colour = colours.ink }: TextStyle,
 ): void {
-  canvas.font = `${weight} ${Math.round(size * unit)}px ${colours.font}`;
+  canvas.font = `${weight} ${Math.round(size * uiScale)}px ${colours.font}`;
   canvas.fillStyle = colour;
 }
 
@@ -46,12 +46,12 @@ export function measureTextWidth(context: MapPaintContext, text: string, type: T
 
 /** Draws a text with a light outline, so that it is readable over points. `at` is the left end of its baseline. */
 export function paintText(context: MapPaintContext, text: string, { x, y }: Point, type: TextStyle): void {
-  const { canvas, colours, unit } = context;
+  const { canvas, colours, uiScale } = context;
   applyTextStyle(context, type);
-  canvas.lineWidth = 5 * unit;
+  canvas.lineWidth = 5 * uiScale;
   canvas.lineJoin = "round";
   canvas.strokeStyle = colours.surface;
-  if (type.isBare !== true) canvas.strokeText(text, x, y);
+  if (type.omitsOutline !== true) canvas.strokeText(text, x, y);
   canvas.fillText(text, x, y);
 }
 
@@ -63,8 +63,8 @@ export function paintLine(canvas: CanvasRenderingContext2D, from: Point, to: Poi
 }
 
 /** Paints the cross that marks the query. */
-export function paintCross({ canvas, colours, mark }: MapPaintContext, { x, y }: Point): void {
-  const arm = MARK_RADIUS_PX.cross * mark;
+export function paintCross({ canvas, colours, markScale }: MapPaintContext, { x, y }: Point): void {
+  const arm = MARK_RADIUS_PX.cross * markScale;
   canvas.setLineDash([]);
   canvas.lineCap = "butt";
   for (const [colour, width, extraWidth] of [
@@ -72,7 +72,7 @@ export function paintCross({ canvas, colours, mark }: MapPaintContext, { x, y }:
     [colours.ink, 5, 0],
   ] as const) {
     canvas.strokeStyle = colour;
-    canvas.lineWidth = width * mark;
+    canvas.lineWidth = width * markScale;
     paintLine(canvas, { x: x - arm - extraWidth, y }, { x: x + arm + extraWidth, y });
     paintLine(canvas, { x, y: y - arm - extraWidth }, { x, y: y + arm + extraWidth });
   }
@@ -80,22 +80,22 @@ export function paintCross({ canvas, colours, mark }: MapPaintContext, { x, y }:
 
 /** Draws the dotted line from the text beside the search field to the cross. It passes behind the `names`. */
 export function paintQueryConnector(context: MapPaintContext, from: Point, to: Point, names: readonly Box[]): void {
-  const { canvas, colours, unit } = context;
+  const { canvas, colours, uiScale } = context;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy);
-  if (length < 60 * unit) return;
+  if (length < 60 * uiScale) return;
   canvas.save();
   canvas.beginPath();
   canvas.rect(0, 0, context.width, context.height);
   for (const { x, y, width, height } of names) canvas.rect(x, y, width, height);
   canvas.clip("evenodd");
   canvas.strokeStyle = colours.ink;
-  canvas.lineWidth = 2.5 * unit;
+  canvas.lineWidth = 2.5 * uiScale;
   canvas.lineCap = "round";
-  canvas.setLineDash([0.1, 7 * unit]);
+  canvas.setLineDash([0.1, 7 * uiScale]);
   canvas.beginPath();
   canvas.moveTo(from.x, from.y);
-  const end = { x: to.x - (24 * unit * dx) / length, y: to.y - (24 * unit * dy) / length };
+  const end = { x: to.x - (24 * uiScale * dx) / length, y: to.y - (24 * uiScale * dy) / length };
   canvas.bezierCurveTo(from.x + dx * 0.5, from.y, end.x - dx * 0.45, end.y - dy * 0.2, end.x, end.y);
   canvas.stroke();
   canvas.restore();
@@ -103,17 +103,17 @@ export function paintQueryConnector(context: MapPaintContext, from: Point, to: P
 
 /** Paints an up-to-date item as a disc, and any other item as its state's icon. */
 export function paintNeighbour(
-  { canvas, colours, mark }: MapPaintContext,
+  { canvas, colours, markScale }: MapPaintContext,
   itemState: ReplicaItemState,
   colour = colours.ink,
 ): void {
   if (itemState !== "held") {
-    paintStateIcon(canvas, itemState, ICON_SIZE_PX * mark, colours);
+    paintStateIcon(canvas, itemState, ICON_SIZE_PX * markScale, colours);
     return;
   }
   canvas.fillStyle = colour;
   canvas.beginPath();
-  canvas.arc(0, 0, MARK_RADIUS_PX.dot * mark, 0, 2 * Math.PI);
+  canvas.arc(0, 0, MARK_RADIUS_PX.dot * markScale, 0, 2 * Math.PI);
   canvas.fill();
 }
 
@@ -124,11 +124,11 @@ export function paintQueryNeighbours(
   items: readonly (HighlightedItem & Point)[],
   paintHighlight: (item: HighlightedItem) => void,
 ): void {
-  const { canvas, colours, mark } = context;
-  canvas.lineWidth = 2.5 * mark;
+  const { canvas, colours, markScale } = context;
+  canvas.lineWidth = 2.5 * markScale;
   for (const { x, y, tone } of items) {
     // A solid line would look like a match that the search found.
-    canvas.setLineDash(tone === "ink" ? [] : [7 * mark, 6 * mark]);
+    canvas.setLineDash(tone === "ink" ? [] : [7 * markScale, 6 * markScale]);
     canvas.strokeStyle = colours[tone];
     paintLine(canvas, crossPoint, { x, y });
   }

@@ -12,12 +12,12 @@ export function describeSpaces({ itemsByModel: [oldCount, reembeddedCount] }: Ma
 
 /** Returns the boxes of the titles. */
 export function paintSpaces(context: MapPaintContext, model: MapModel, fit: MapTransform): readonly Box[] {
-  const { canvas, colours, unit } = context;
+  const { canvas, colours, uiScale } = context;
   const { spaces } = model;
   if (spaces === undefined) return [];
   const [oldTitle, newTitle] = describeSpaces(model);
   const style = { size: NAME_SIZE };
-  const height = 1.3 * NAME_SIZE * unit;
+  const height = 1.3 * NAME_SIZE * uiScale;
   const paintFrame = ({ left, top, right, bottom }: Extent, title: string, colour: string): Box => {
     const [x, y] = [left * fit.scaleX + fit.shiftX, top * fit.scaleY + fit.shiftY];
     canvas.setLineDash([]);
@@ -28,7 +28,7 @@ export function paintSpaces(context: MapPaintContext, model: MapModel, fit: MapT
     return { x, y: y - height, width: measureTextWidth(context, title, style), height };
   };
   return [
-    paintFrame(spaces.first, oldTitle, colours.lineStrong),
-    paintFrame(spaces.second, newTitle, REEMBEDDED_COLOUR),
+    paintFrame(spaces.firstModel, oldTitle, colours.lineStrong),
+    paintFrame(spaces.secondModel, newTitle, REEMBEDDED_COLOUR),
   ];
 }

@@ -4,11 +4,11 @@ import { serveWorkerTask } from "./workerTask.ts";
 
 /** Two coordinates for each vector, and the share of nearest neighbours that are still neighbours on the map. */
 export interface ArrangementResult {
-  readonly places: Float64Array;
-  readonly kept: number;
+  readonly coordinates: Float64Array;
+  readonly keptFraction: number;
 }
 
 serveWorkerTask(function* ({ rows, dimension }): Generator<number, ArrangementResult> {
   const coordinates = yield* projectTo2d(rows, dimension);
-  return { places: coordinates, kept: measureNeighbourPreservation(rows, dimension, coordinates) };
+  return { coordinates, keptFraction: measureNeighbourPreservation(rows, dimension, coordinates) };
 });

@@ -32,29 +32,29 @@ export interface HighlightedItem {
 /** The cross of a search and its nearest items. Positions are in map units. */
 export interface QueryOverlay {
   readonly cross: Point;
-  readonly lit: readonly HighlightedItem[];
+  readonly highlights: readonly HighlightedItem[];
   /** True if the search is a text. A dotted line then connects the text with the cross. */
-  readonly isOfWords: boolean;
+  readonly isTextQuery: boolean;
 }
 
 export interface MapQuery {
   readonly query: SearchQuery;
   readonly answeredQuery: SearchQuery;
   readonly comparison: SearchComparison | undefined;
-  readonly dropped: DroppedMarker | undefined;
+  readonly droppedMarker: DroppedMarker | undefined;
 }
 
 /** Where the user dragged the query marker. Undefined once another search has replaced it. */
 export function activeDroppedMarker({
   query,
-  dropped,
-}: Pick<MapQuery, "query" | "dropped">): DroppedMarker | undefined {
-  return dropped?.vector === undefined || dropped.vector === query.vector ? dropped : undefined;
+  droppedMarker,
+}: Pick<MapQuery, "query" | "droppedMarker">): DroppedMarker | undefined {
+  return droppedMarker?.vector === undefined || droppedMarker.vector === query.vector ? droppedMarker : undefined;
 }
 
 /** The position of an item on the map, in map units. */
-export function itemCoordinates({ places }: MapModel, position: number): Point {
-  return { x: places[2 * position] ?? 0, y: places[2 * position + 1] ?? 0 };
+export function itemCoordinates({ coordinates }: MapModel, position: number): Point {
+  return { x: coordinates[2 * position] ?? 0, y: coordinates[2 * position + 1] ?? 0 };
 }
 
 /**
@@ -68,9 +68,9 @@ export function nearestShownItems(
   count: number,
   maxDistance?: number,
 ): readonly number[] {
-  const itemStates = model.standingsOf(filter);
+  const itemStates = model.itemStatesOf(filter);
   // More items are requested, because those that no replica has or should have are removed afterwards.
-  const nearest = findNearestOnMap(model.tree, model.places, [x, y], count + 20, maxDistance);
+  const nearest = findNearestOnMap(model.tree, model.coordinates, [x, y], count + 20, maxDistance);
   return nearest.filter((position) => (itemStates[position] ?? 0) > 0).slice(0, count);
 }
 
@@ -90,7 +90,7 @@ export function buildQueryOverlay(
   const { answeredQuery: query, comparison } = mapQuery;
   const dropped = activeDroppedMarker(mapQuery);
   // The correct results are embedded by the same model as the query.
-  const isNewQuery = comparison?.truth[0]?.item.embedding.model === 2;
+  const isNewQuery = comparison?.trueNearest[0]?.item.embedding.model === 2;
   const isInOtherSpace = (position: number): boolean =>
     dropped === undefined && model.reembedded.has(position) !== isNewQuery;
   const placeInQuerySpace = (position: number): Point => {
@@ -112,14 +112,14 @@ export function buildQueryOverlay(
   if (dropped !== undefined) {
     return {
       cross: dropped,
-      lit: nearestShownItems(model, filter, dropped, HIGHLIGHT_COUNT).map(highlightAt),
-      isOfWords: false,
+      highlights: nearestShownItems(model, filter, dropped, HIGHLIGHT_COUNT).map(highlightAt),
+      isTextQuery: false,
     };
   }
   if (query.vector === undefined || comparison === undefined) return undefined;
-  const nearest = comparison.truth.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
+  const nearest = comparison.trueNearest.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
   const queryPosition = query.itemId === undefined ? undefined : model.positions.get(query.itemId);
-  const exact = model.isOfColours ? model.placeOf(query.vector) : undefined;
+  const exact = model.isColourMap ? model.coordinatesOf(query.vector) : undefined;
   if (exact === undefined && queryPosition === undefined && nearest.length === 0) return undefined;
   const cross =
     queryPosition !== undefined
@@ -133,5 +133,5 @@ export function buildQueryOverlay(
     ...highlightAt(position),
     isUnlabelled: isSplit && !isInOtherSpace(position),
   }));
-  return { cross, lit: highlights, isOfWords: query.text !== "" };
+  return { cross, highlights, isTextQuery: query.text !== "" };
 }

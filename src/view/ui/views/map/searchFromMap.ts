@@ -11,7 +11,7 @@ import type { MapScene } from "./mapScene.ts";
 /** What the user picked: an item, or a point between items. */
 export type MapSelection =
   | { readonly kind: "item"; readonly position: number }
-  | { readonly kind: "place"; readonly around: readonly number[]; readonly at: Point };
+  | { readonly kind: "place"; readonly neighbours: readonly number[]; readonly point: Point };
 
 function buildQuery(model: MapModel, selection: MapSelection): SearchQuery {
   const blank = { text: "", problem: undefined };
@@ -21,12 +21,12 @@ function buildQuery(model: MapModel, selection: MapSelection): SearchQuery {
     return { ...blank, label, itemId: model.ids[position], vector: model.queryFor(position) };
   }
   const middle = new Float32Array(model.dimension);
-  for (const position of selection.around) {
+  for (const position of selection.neighbours) {
     for (const [index, value] of model.queryFor(position).entries()) middle[index] = (middle[index] ?? 0) + value;
   }
   return {
     ...blank,
-    label: `between ${formatList(selection.around.map((position) => model.nameAt(position)))}`,
+    label: `between ${formatList(selection.neighbours.map((position) => model.nameAt(position)))}`,
     itemId: undefined,
     vector: middle,
   };
@@ -38,12 +38,12 @@ export function searchFromMap({ model, store: chosenIn, services }: MapScene, se
   const state = store.getState();
   if (isShardOverview(state) && selectLessonProgress(state) !== undefined) {
     // The map shows the lesson's own searches.
-    chosenIn.setState({ dropped: undefined });
+    chosenIn.setState({ droppedMarker: undefined });
     state.notify("During a lesson, only the lesson’s clients can search.");
     return;
   }
   const query = buildQuery(model, selection);
-  const dropped = selection.kind === "place" ? { ...selection.at, vector: query.vector } : undefined;
-  chosenIn.setState({ dropped });
+  const droppedMarker = selection.kind === "place" ? { ...selection.point, vector: query.vector } : undefined;
+  chosenIn.setState({ droppedMarker });
   state.searchFromMap(query);
 }

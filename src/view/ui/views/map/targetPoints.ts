@@ -33,5 +33,5 @@ export function samplePositions(items: readonly MappedItem[]): readonly number[]
 }
 
 export function isStoredOn(model: MapModel, id: ReplicaId, position: number): boolean {
-  return STORED_STATES.includes(model.standingAt(id, position));
+  return STORED_STATES.includes(model.itemStateAt(id, position));
 }

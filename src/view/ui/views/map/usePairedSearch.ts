@@ -2,7 +2,7 @@
 
 import { range } from "d3";
 import { useCallback, useEffect, useMemo } from "react";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
@@ -45,8 +45,8 @@ export async function askForPairedSearch(
   const queries = candidates.flatMap((query) => (query.vector ? { query, vector: query.vector } : []));
   if (queries.length === 0) return undefined;
   const vectors = queries.map(({ vector }) => vector);
-  const search = await session.ask("pairedSearch", pair, vectors, k);
-  return { ...search, pair, chosenQuery: present(queries[search.chosen], "the chosen query").query };
+  const search = await session.query("pairedSearch", pair, vectors, k);
+  return { ...search, pair, chosenQuery: assertDefined(queries[search.queryIndex], "the chosen query").query };
 }
 
 /** In a lesson, the queries come from its script. */

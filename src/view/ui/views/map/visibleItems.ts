@@ -1,5 +1,5 @@
 /** Finds the items in the visible part of the map, for its list. */
-import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { itemPositionPx, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import type { MapModel } from "./mapModel.ts";
 
 /** Returns the indices of the items within a viewport of the given size. */
@@ -13,7 +13,7 @@ export function listVisibleItems(
   const visibleItems: number[] = [];
   for (let position = 0; position < model.size; position += 1) {
     if ((itemStates[position] ?? 0) === 0) continue;
-    const { x, y } = itemPixel(model.places, position, transform);
+    const { x, y } = itemPositionPx(model.coordinates, position, transform);
     if (x >= 0 && y >= 0 && x <= width && y <= height) visibleItems.push(position);
   }
   return visibleItems;

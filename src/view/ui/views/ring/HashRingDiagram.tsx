@@ -9,7 +9,7 @@ import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
 import { HostTable } from "./HostTable.tsx";
 import { buildHashRing, layOutRing } from "./hashRing.ts";
 import { RingFigure } from "./RingFigure.tsx";
-import { hidesTakenArcs, showsModulo } from "./ringReveal.ts";
+import { hidesReassignedArcs, showsModulo } from "./ringReveal.ts";
 import { VirtualNodes } from "./VirtualNodes.tsx";
 import "./hashRing.css";
 
@@ -34,7 +34,7 @@ function Ring(): ReactNode {
   return (
     <div className="hash-ring">
       <div className="hash-ring-frame" data-compared={hasModulo ? "" : undefined}>
-        <RingFigure ring={hidesTakenArcs(progress) ? { ...ring, takenArcs: [] } : ring} />
+        <RingFigure ring={hidesReassignedArcs(progress) ? { ...ring, reassignedArcs: [] } : ring} />
         <HostTable ring={ring} hasModulo={hasModulo} />
       </div>
     </div>

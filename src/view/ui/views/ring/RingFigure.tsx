@@ -25,25 +25,25 @@ function traceArc(from: number, to: number): string {
   return `M${toPoint(from)}${curve}${toPoint((from + to) / 2)}${curve}${toPoint(to)}`;
 }
 
-function isOnArc({ from, at: to }: RingArc, position: number): boolean {
+function isOnArc({ from, position: to }: RingArc, position: number): boolean {
   return (position > from && position <= to) || position - 1 > from;
 }
 
-function describeRing({ arcs, takenArcs, shards }: HashRing): string {
+function describeRing({ arcs, reassignedArcs, shards }: HashRing): string {
   const describeArc = (arc: RingArc) => {
-    const names = shards.filter(({ at }) => isOnArc(arc, at)).map(({ name }) => name);
-    return `${Math.round(100 * (arc.at - arc.from))}% of the ring, with ${names.join(", ") || "no shards"}.`;
+    const names = shards.filter(({ position }) => isOnArc(arc, position)).map(({ name }) => name);
+    return `${Math.round(100 * (arc.position - arc.from))}% of the ring, with ${names.join(", ") || "no shards"}.`;
   };
   return [
     "The arcs of the hash ring, clockwise.",
     ...arcs.map((arc) => `${machineName(arc.machine)} owns ${describeArc(arc)}`),
-    ...takenArcs.map((arc) => `${machineName(arc.machine)} took over ${describeArc(arc)}`),
+    ...reassignedArcs.map((arc) => `${machineName(arc.machine)} took over ${describeArc(arc)}`),
   ].join(" ");
 }
 
-function CentreText({ ring: { arcs, shards, takenArcs } }: { readonly ring: HashRing }) {
+function CentreText({ ring: { arcs, shards, reassignedArcs } }: { readonly ring: HashRing }) {
   const movedCount = shards.filter(({ hasMoved }) => hasMoved).length;
-  const hasChanged = takenArcs.length > 0 || movedCount > 0;
+  const hasChanged = reassignedArcs.length > 0 || movedCount > 0;
   return (
     <>
       <text className="bold" y={-14}>
@@ -62,7 +62,7 @@ function CentreText({ ring: { arcs, shards, takenArcs } }: { readonly ring: Hash
 /** Of many virtual nodes, only the first after each shard gets a name, as far as the names fit. */
 function selectLabelledArcs({ arcs, shards }: HashRing): readonly RingArc[] {
   if (arcs.length <= MAX_LABELLED_RING_POINTS) return arcs;
-  const owners = arcs.filter((arc) => shards.some(({ at }) => isOnArc(arc, at)));
+  const owners = arcs.filter((arc) => shards.some(({ position }) => isOnArc(arc, position)));
   return owners.length <= MAX_LABELLED_RING_POINTS ? owners : [];
 }
 
@@ -77,13 +77,13 @@ export function RingOutline({
   const [inner, outer] = [RADIUS.ring - tickLength / 2, RADIUS.ring + tickLength / 2];
   return (
     <>
-      {ring.takenArcs.map(({ from, at }) => (
-        <path key={at} className="hash-ring-taken" d={traceArc(from, at)} />
+      {ring.reassignedArcs.map(({ from, position }) => (
+        <path key={position} className="hash-ring-taken" d={traceArc(from, position)} />
       ))}
       <circle className="hash-ring-circle" r={RADIUS.ring} />
       <path
         className="hash-ring-line"
-        d={ring.arcs.map(({ at }) => `M${toPoint(at, inner)}L${toPoint(at, outer)}`).join("")}
+        d={ring.arcs.map(({ position }) => `M${toPoint(position, inner)}L${toPoint(position, outer)}`).join("")}
       />
     </>
   );
@@ -96,26 +96,29 @@ export function RingFigure({ ring }: { readonly ring: HashRing }) {
   return (
     <svg className="hash-ring-figure" viewBox="-200 -200 400 400" role="img" aria-label={describeRing(ring)}>
       <RingOutline ring={ring} tickLength={12} />
-      {labelledArcs.map(({ from, at }) => (
-        <g key={at} transform={`rotate(${360 * at})`}>
+      {labelledArcs.map(({ from, position }) => (
+        <g key={position} transform={`rotate(${360 * position})`}>
           <rect x={-barWidth / 2} y={-RADIUS.ring - 13} width={barWidth} height={26} />
-          {at - from < MIN_ARROW_LENGTH ? null : (
+          {position - from < MIN_ARROW_LENGTH ? null : (
             <path transform={`rotate(${-360 * ARROW_GAP}) translate(0 ${-RADIUS.ring})`} d="M5 0L-8 -7V7Z" />
           )}
         </g>
       ))}
-      {spreadLabels(labelledArcs, MACHINE_LABEL_GAP).map(({ machine, at, labelAt }) => (
-        <g key={at}>
-          <path className="hash-ring-line" d={`M${toPoint(at, RADIUS.bar)}L${toPoint(labelAt, RADIUS.machineLine)}`} />
+      {spreadLabels(labelledArcs, MACHINE_LABEL_GAP).map(({ machine, position, labelAt }) => (
+        <g key={position}>
+          <path
+            className="hash-ring-line"
+            d={`M${toPoint(position, RADIUS.bar)}L${toPoint(labelAt, RADIUS.machineLine)}`}
+          />
           <text className="bold" transform={`translate(${toPoint(labelAt, RADIUS.machineLabel)})`}>
             {machineName(machine)}
           </text>
         </g>
       ))}
-      {spreadLabels(shards, SHARD_LABEL_GAP).map(({ name, at, labelAt, hasMoved }) => (
+      {spreadLabels(shards, SHARD_LABEL_GAP).map(({ name, position, labelAt, hasMoved }) => (
         <g key={name}>
-          <path className="hash-ring-line" d={`M${toPoint(at)}L${toPoint(labelAt, RADIUS.shardLine)}`} />
-          <circle className="hash-ring-dot" r={4.5} transform={`translate(${toPoint(at)})`} />
+          <path className="hash-ring-line" d={`M${toPoint(position)}L${toPoint(labelAt, RADIUS.shardLine)}`} />
+          <circle className="hash-ring-dot" r={4.5} transform={`translate(${toPoint(position)})`} />
           <g transform={`translate(${toPoint(labelAt, RADIUS.shardLabel)})`} data-moved={hasMoved ? "" : undefined}>
             {hasMoved ? <circle r={16} /> : null}
             <text>{name}</text>

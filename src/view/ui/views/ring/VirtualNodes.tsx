@@ -6,7 +6,7 @@ import type { RingLayout } from "./hashRing.ts";
 import { RingOutline } from "./RingFigure.tsx";
 
 function RingShare({ ring, machine }: { readonly ring: RingLayout; readonly machine: MachineId }): ReactNode {
-  const fraction = ring.arcs.reduce((sum, arc) => sum + (arc.machine === machine ? arc.at - arc.from : 0), 0);
+  const fraction = ring.arcs.reduce((sum, arc) => sum + (arc.machine === machine ? arc.position - arc.from : 0), 0);
   // An even share fills a third of the cell.
   const width = `${Math.min(60, (100 * fraction * ring.machines.length) / 3)}%`;
   return (
@@ -23,7 +23,7 @@ interface VirtualNodesProps {
 
 export function VirtualNodes({ actual, alternative }: VirtualNodesProps): ReactNode {
   const points = plural(alternative.virtualNodes, "point");
-  const [firstOwner, ...otherOwners] = new Set(alternative.takenArcs.map(({ machine }) => machineName(machine)));
+  const [firstOwner, ...otherOwners] = new Set(alternative.reassignedArcs.map(({ machine }) => machineName(machine)));
   const legend = firstOwner === undefined ? "" : `thick arcs: ${otherOwners.length === 0 ? firstOwner : "moved"}`;
   return (
     <div className="hash-ring-frame">

@@ -1,5 +1,5 @@
 /** Derives the hash ring from a sharded run. Positions are fractions of a full circle, clockwise from the top. */
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { replicaIds } from "../../../../base/ids.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../../../model/protocol/frame.ts";
@@ -16,11 +16,11 @@ import { getPlacementState } from "../../../narration/shards/rebalancePlan.ts";
 
 const HASH_RANGE = 2 ** 32;
 
-/** The stretch of the ring that ends at `at`. `from` is negative if the arc passes the top. */
+/** The stretch of the ring that ends at `position`. `from` is negative if the arc passes the top. */
 export interface RingArc {
   readonly machine: MachineId;
   readonly from: number;
-  readonly at: number;
+  readonly position: number;
 }
 
 /** The placement at the start of the run, and now. */
@@ -37,11 +37,11 @@ export interface RingLayout {
   /** One arc for each virtual node. */
   readonly arcs: readonly RingArc[];
   /** The stretches that had another owner at the start of the run. */
-  readonly takenArcs: readonly RingArc[];
+  readonly reassignedArcs: readonly RingArc[];
 }
 
 export interface HashRing extends RingLayout {
-  readonly shards: readonly { readonly name: string; readonly at: number; readonly hasMoved: boolean }[];
+  readonly shards: readonly { readonly name: string; readonly position: number; readonly hasMoved: boolean }[];
   readonly actual: PlacementChange;
   readonly modulo: PlacementChange;
 }
@@ -49,13 +49,13 @@ export interface HashRing extends RingLayout {
 type RingPoint = Omit<RingArc, "from">;
 
 function findOwner(points: readonly RingPoint[], position: number): MachineId {
-  return present(points.find(({ at }) => at >= position) ?? points[0], "a point on the ring").machine;
+  return assertDefined(points.find(({ position: at }) => at >= position) ?? points[0], "a point on the ring").machine;
 }
 
 function listArcs(points: readonly RingPoint[]): readonly RingArc[] {
   return points.map((point, index) => ({
     ...point,
-    from: present(points.at(index - 1), "the previous point").at - (index === 0 ? 1 : 0),
+    from: assertDefined(points.at(index - 1), "the previous point").position - (index === 0 ? 1 : 0),
   }));
 }
 
@@ -65,29 +65,29 @@ function listStayingMachines({ machines }: ShardedClusterFrame): readonly Machin
 
 /** `virtualNodes` can differ from the run's own setting. */
 export function layOutRing(frame: ShardedClusterFrame, { seed, cluster }: RunConfig, virtualNodes: number): RingLayout {
-  const placementConfig = { ...frame.config, seed, copies: cluster.replicaCount, virtualNodes };
+  const placementConfig = { ...frame.config, seed, replicaCount: cluster.replicaCount, virtualNodes };
   const locate = (machines: readonly MachineId[]) =>
-    listRingPoints(placementConfig, machines).map(({ machine, at }) => ({ machine, at: at / HASH_RANGE }));
+    listRingPoints(placementConfig, machines).map(({ machine, at }) => ({ machine, position: at / HASH_RANGE }));
   const [initial, current] = [locate(replicaIds(placementConfig.machines)), locate(listStayingMachines(frame))];
-  const boundaries = [...new Set([...initial, ...current].map(({ at }) => at))].sort((a, b) => a - b);
-  const arcs = listArcs(boundaries.map((position) => ({ at: position, machine: findOwner(current, position) })));
+  const boundaries = [...new Set([...initial, ...current].map(({ position }) => position))].sort((a, b) => a - b);
+  const arcs = listArcs(boundaries.map((position) => ({ position, machine: findOwner(current, position) })));
   return {
     virtualNodes,
     machines: frame.machines.map(({ id }) => id),
     arcs: listArcs(current),
-    takenArcs: arcs.filter(({ at, machine }) => findOwner(initial, at) !== machine),
+    reassignedArcs: arcs.filter(({ position, machine }) => findOwner(initial, position) !== machine),
   };
 }
 
 export function buildHashRing(frame: ShardedClusterFrame, config: RunConfig): HashRing {
   const { seed, cluster } = config;
-  const placementConfig = { ...frame.config, seed, copies: cluster.replicaCount };
+  const placementConfig = { ...frame.config, seed, replicaCount: cluster.replicaCount };
   const [before, after] = [computePlacement(placementConfig), getPlacementState(frame).table];
   return {
     ...layOutRing(frame, config, placementConfig.virtualNodes),
     shards: after.map((hosts, shard) => ({
       name: shardName(shard),
-      at: hashShard(shard, seed) / HASH_RANGE,
+      position: hashShard(shard, seed) / HASH_RANGE,
       hasMoved: countMovedReplicas(before.slice(shard, shard + 1), [hosts]) > 0,
     })),
     actual: { before, after },

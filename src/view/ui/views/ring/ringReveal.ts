@@ -14,7 +14,7 @@ export function showsModulo(progress: LessonProgress | undefined): boolean {
 }
 
 /** True until the student has guessed how many replicas move, because the marked arcs contain the answer. */
-export function hidesTakenArcs(progress: LessonProgress | undefined): boolean {
+export function hidesReassignedArcs(progress: LessonProgress | undefined): boolean {
   return (
     (progress?.step === "coming" || progress?.step === "asking") && getSceneQuestion(progress)?.measure.of === "moves"
   );

@@ -3,12 +3,12 @@
 const MAX_PASSES = 200;
 
 /** Sorts `marks` clockwise, and gives each a label near it, about `wantedGap` or more from its neighbours' labels. */
-export function spreadLabels<Mark extends { readonly at: number }>(
+export function spreadLabels<Mark extends { readonly position: number }>(
   marks: readonly Mark[],
   wantedGap: number,
 ): readonly (Mark & { readonly labelAt: number })[] {
   const gap = Math.min(wantedGap, 1 / marks.length);
-  const labels = marks.toSorted((a, b) => a.at - b.at).map((mark) => ({ ...mark, labelAt: mark.at }));
+  const labels = marks.toSorted((a, b) => a.position - b.position).map((mark) => ({ ...mark, labelAt: mark.position }));
   for (let pass = 0; pass < MAX_PASSES; pass += 1) {
     for (const [index, label] of labels.entries()) {
       const previous = labels.at(index - 1) ?? label;

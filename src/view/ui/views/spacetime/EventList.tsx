@@ -29,13 +29,13 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
   const wanted = showsAll ? within : within.filter(isNotable);
   const rows = wanted.slice(-MAX_LISTED_EVENTS);
   // The diagram veils these events.
-  const firstAhead = useView(({ virtualNow, playing, travelled }) =>
-    playing && virtualNow >= travelled.end ? undefined : rows.find(({ at }) => at > virtualNow)?.id,
+  const firstAhead = useView(({ virtualNow, isPlaying, extent }) =>
+    isPlaying && virtualNow >= extent.end ? undefined : rows.find(({ at }) => at > virtualNow)?.id,
   );
   const messages = new Map(showsAll ? passage.messages.map((message) => [message.id, message]) : []);
   return (
     <>
-      <SwitchField label="Include all messages" on={showsAll} onChange={showAll} />
+      <SwitchField label="Include all messages" isOn={showsAll} onChange={showAll} />
       {rows.length === 0 ? <p className="note">No notable events in this period.</p> : null}
       <ol aria-label="Visible events">
         {rows.map((event) => (
@@ -51,7 +51,7 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
               <span>
                 {describeDiagramEvent(
                   event,
-                  event.trigger.kind === "message" ? messages.get(event.trigger.flight) : undefined,
+                  event.trigger.kind === "message" ? messages.get(event.trigger.messageId) : undefined,
                   context,
                 )}
               </span>

@@ -2,7 +2,7 @@
 
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { present } from "../../../../base/assert.ts";
+import { assertDefined } from "../../../../base/assert.ts";
 import { micros } from "../../../../base/units.ts";
 import type {
   ChronicleEvent,
@@ -42,7 +42,7 @@ function useExplanations(services: AppServices, diagram: SpacetimeStore): void {
     }
     let isLate = false;
     diagram.setState({ answer: { kind: "asking" } });
-    void notifyOnError(services, () => services.session.ask("why", why)).then((explanation) => {
+    void notifyOnError(services, () => services.session.query("why", why)).then((explanation) => {
       if (isLate) return;
       diagram.setState({ answer: explanation === undefined ? { kind: "unknown" } : { kind: "told", explanation } });
     });
@@ -60,7 +60,7 @@ function goTo(services: AppServices, event: ChronicleEvent): Promise<void> {
 
 /** The message that caused an event; undefined if there is none, or if it is not loaded. */
 function messageBehind({ trigger }: ChronicleEvent, { messages }: RunSegment): ChronicleMessage | undefined {
-  return trigger.kind === "message" ? messages.find(({ id }) => id === trigger.flight) : undefined;
+  return trigger.kind === "message" ? messages.find(({ id }) => id === trigger.messageId) : undefined;
 }
 
 /** Returns the selection's description, its "why?" query and the events that the user can jump to. */
@@ -144,8 +144,8 @@ function useDiagram(services: AppServices, diagram: SpacetimeStore) {
     const made = new DiagramView({
       services,
       diagram,
-      surface: present(surface.current, "the diagram's surface"),
-      canvas: present(canvas.current, "the diagram's canvas"),
+      surface: assertDefined(surface.current, "the diagram's surface"),
+      canvas: assertDefined(canvas.current, "the diagram's canvas"),
       onPoint: (pointed) => {
         if (hint.current !== null) hint.current.textContent = describeHover(pointed, diagram, services);
       },
@@ -180,9 +180,9 @@ function choose(services: AppServices, diagram: SpacetimeStore, pointed: Diagram
     void goTo(services, pointed.event);
     return;
   }
-  const { id: flight, from, to, sentAt } = pointed.arrow.message;
-  select(services, diagram, { kind: "message", at: sentAt, flight });
-  services.store.getState().select({ kind: "message", flight, from, to, sentAt });
+  const { id: messageId, from, to, sentAt } = pointed.arrow.message;
+  select(services, diagram, { kind: "message", at: sentAt, flight: messageId });
+  services.store.getState().select({ kind: "message", messageId, from, to, sentAt });
 }
 
 /** Scrolls the event being explained into view, or else the selection with which the diagram opens. */
@@ -245,7 +245,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
           onClose={() => askWhy(undefined)}
           onFurther={(before) => {
             const { why } = services.store.getState();
-            if (why !== undefined) askWhy({ ...why, reach: micros((why.at - before) * LOOKBACK_FACTOR) });
+            if (why !== undefined) askWhy({ ...why, lookback: micros((why.at - before) * LOOKBACK_FACTOR) });
           }}
         />
         <EventList

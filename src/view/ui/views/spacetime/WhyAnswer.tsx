@@ -3,7 +3,7 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { Explanation, Reason } from "../../../../model/protocol/events/chronicle.ts";
-import { nameAsOf } from "../../../names/shownNames.ts";
+import { withNamesAsOf } from "../../../names/shownNames.ts";
 import { formatExplanation } from "../../../narration/events/causalExplanation.ts";
 import { describeClaim } from "../../../narration/events/claimText.ts";
 import type { NarrationContext } from "../../../narration/events/eventText.ts";
@@ -22,10 +22,10 @@ function Steps({ reasons, context, onGo }: StepsProps) {
   return (
     <ul className="pad-x-2">
       {reasons.map((reason, position) => {
-        const { claim, event, flight, at, because, isRepeated } = reason;
-        const words = nameAsOf(at, () => describeClaim(claim, context));
+        const { claim, event, messageId, at, causes, isRepeated } = reason;
+        const words = withNamesAsOf(at, () => describeClaim(claim, context));
         return (
-          <li key={`${event} ${flight} ${position}`} className="small">
+          <li key={`${event} ${messageId} ${position}`} className="small">
             {event === undefined ? (
               <span className="small">{words}</span>
             ) : (
@@ -34,10 +34,10 @@ function Steps({ reasons, context, onGo }: StepsProps) {
                 <span>{isRepeated ? `${words} (see above)` : words}</span>
               </button>
             )}
-            {because.length === 0 ? null : (
+            {causes.length === 0 ? null : (
               <>
                 <span className="pad-x-4 faint fine block">because</span>
-                <Steps reasons={because} context={context} onGo={onGo} />
+                <Steps reasons={causes} context={context} onGo={onGo} />
               </>
             )}
           </li>
@@ -53,17 +53,17 @@ function ExplanationText({
   onGo,
   onFurther,
 }: { readonly explanation: Explanation } & Pick<WhyAnswerProps, "context" | "onGo" | "onFurther">) {
-  const { lookedBack } = explanation;
+  const { searchedBack } = explanation;
   return (
     <>
-      <p>{nameAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
-      {lookedBack === undefined ? null : (
+      <p>{withNamesAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
+      {searchedBack === undefined ? null : (
         <p className="note">
-          Traced back to {formatClock(lookedBack.to)}. Earlier causes are not shown.
-          {lookedBack.goesOn ? (
+          Traced back to {formatClock(searchedBack.to)}. Earlier causes are not shown.
+          {searchedBack.canGoFurther ? (
             <>
               {" "}
-              <LinkButton onPress={() => onFurther(lookedBack.to)}>Look further back</LinkButton>
+              <LinkButton onPress={() => onFurther(searchedBack.to)}>Look further back</LinkButton>
             </>
           ) : (
             " There are too many events to trace further back."

@@ -61,8 +61,8 @@ interface DiagramParts {
 interface Scene {
   readonly passage: RunSegment;
   readonly arrows: readonly MessageArrow[];
-  readonly longest: number;
-  readonly stretches: readonly LifelineInterval[];
+  readonly longestTravel: number;
+  readonly intervals: readonly LifelineInterval[];
 }
 
 /**
@@ -90,7 +90,7 @@ export class DiagramView {
     this.#feed = new EventLoader(services, () => this.#take(this.#feed.passage));
     this.#scene = sceneOf(this.#feed.passage);
     this.#scale = timeScale(this.#feed.passage, diagram.getState().spacing);
-    this.#surface = new CanvasSurface(surface, () => this.#refit(), { usual: FALLBACK_SIZE, mostResolution: 2 });
+    this.#surface = new CanvasSurface(surface, () => this.#refit(), { fallbackSize: FALLBACK_SIZE, maxPixelRatio: 2 });
     this.#zoom = zoom<HTMLElement, unknown>()
       .scaleExtent(ZOOM_RANGE)
       .on("zoom", (event: D3ZoomEvent<HTMLElement, unknown>) => this.#zoomed(event));
@@ -137,7 +137,7 @@ export class DiagramView {
   /** Centres the view on `at`, in virtual microseconds. */
   show(at: number): void {
     this.#parts.diagram.setState({ isFollowing: false });
-    this.#setOffset(this.#plot().length / 2 - this.#scale.placeOf(at) * this.#zoomedNow.pixels);
+    this.#setOffset(this.#plot().length / 2 - this.#scale.positionOf(at) * this.#zoomedNow.pixels);
   }
 
   get #direction(): TimeDirection {
@@ -228,7 +228,7 @@ export class DiagramView {
   #turn(): void {
     const { from } = this.#plan ?? { from: 0 };
     this.#parts.diagram.setState({ shown: this.#direction });
-    this.#setOffset(-this.#scale.placeOf(from) * this.#zoomedNow.pixels);
+    this.#setOffset(-this.#scale.positionOf(from) * this.#zoomedNow.pixels);
   }
 
   #zoomed({ sourceEvent }: D3ZoomEvent<HTMLElement, unknown>): void {
@@ -244,15 +244,15 @@ export class DiagramView {
   }
 
   /** Zooms out while the run plays fast, so that the events loaded so far are visible. */
-  #widen({ playing, playbackRate }: Frame): void {
+  #widen({ isPlaying, playbackRate }: Frame): void {
     const { surface, diagram } = this.#parts;
-    if (!playing || diagram.getState().spacing !== "true") return;
+    if (!isPlaying || diagram.getState().spacing !== "true") return;
     const most = (this.#plot().length * PLAYHEAD_FRACTION) / (MIN_VISIBLE_HISTORY_MS * playbackRate);
     if (this.#zoomedNow.pixels > most) select(surface).call(this.#zoom.scaleTo, most);
   }
 
   #follow(now: number): void {
-    const offset = this.#plot().length * PLAYHEAD_FRACTION - this.#scale.placeOf(now) * this.#zoomedNow.pixels;
+    const offset = this.#plot().length * PLAYHEAD_FRACTION - this.#scale.positionOf(now) * this.#zoomedNow.pixels;
     if (Math.abs(offset - this.#zoomedNow.offset) > 0.25) this.#setOffset(offset);
   }
 
@@ -290,7 +290,7 @@ export class DiagramView {
             messages: new Set(answer.explanation.messages.map(({ id }) => id)),
           };
     const chosenFlight = chosen?.kind === "message" ? chosen.flight : undefined;
-    const onStage = selection?.kind === "message" ? selection.flight : undefined;
+    const onStage = selection?.kind === "message" ? selection.messageId : undefined;
     return {
       past,
       message:
@@ -310,7 +310,7 @@ export class DiagramView {
       ...scene,
       events: passage.events,
       scale: this.#scale,
-      zoomed: this.#zoomedNow,
+      zoom: this.#zoomedNow,
       direction: this.#direction,
       length: this.#plot().length,
       lines,
@@ -332,7 +332,7 @@ export class DiagramView {
     this.#reportedAt = performance.now();
     const { diagram, services, surface } = this.#parts;
     const { window } = diagram.getState();
-    const end = services.frames.latest?.travelled.end ?? 0;
+    const end = services.frames.latest?.extent.end ?? 0;
     surface.setAttribute("aria-valuemax", String(end / 1_000_000));
     surface.setAttribute("aria-valuenow", String(Math.max(0, from) / 1_000_000));
     const words = [from, to].map((at) => formatClock(micros(Math.max(0, at))));
@@ -358,7 +358,7 @@ export class DiagramView {
     this.#pointed = pointed;
     this.#requestUpdate();
     surface.toggleAttribute("data-on-something", pointed !== undefined);
-    const who = pointed?.kind === "event" ? pointed.event.who : pointed?.arrow.message.to;
+    const who = pointed?.kind === "event" ? pointed.event.actor : pointed?.arrow.message.to;
     services.store.getState().hover(who !== undefined && isReplica(who) ? who : undefined);
     services.store.getState().hoverMessage(pointed?.kind === "message" ? pointed.arrow.message.id : undefined);
     onPoint(pointed);
@@ -374,5 +374,5 @@ export class DiagramView {
 
 function sceneOf(passage: RunSegment): Scene {
   const arrows = buildMessageArrows(passage);
-  return { passage, arrows, longest: maxTravelTime(arrows), stretches: buildLifelineIntervals(passage) };
+  return { passage, arrows, longestTravel: maxTravelTime(arrows), intervals: buildLifelineIntervals(passage) };
 }

@@ -151,13 +151,13 @@ function drawArrow(
   palette: DiagramPalette,
   how: { opacity: number; isBold: boolean; density: Density },
 ): void {
-  const { message, reach } = planned.arrow;
+  const { message, drawnFraction } = planned.arrow;
   const { width, dash } = how.density === "dense" && !how.isBold ? DENSE_LINE_STYLE : LINE_STYLES[message.shape];
   const colour = termColour(palette, message.term);
   const { from, to } = planned;
   const bold = how.isBold ? 1.8 : 0;
   strokes.of(colour, width + bold, dash, how.opacity).push(from.x, from.y, to.x, to.y);
-  if (reach < 1) drawBreak(strokes.of(palette.ink, 1.8 + bold / 2, [], how.opacity), to);
+  if (drawnFraction < 1) drawBreak(strokes.of(palette.ink, 1.8 + bold / 2, [], how.opacity), to);
   else if (how.density !== "dense") drawHead(strokes.of(colour, Math.min(2, width + bold), [], how.opacity), planned);
 }
 
@@ -165,9 +165,9 @@ function shapeFigures({ arrow, from, to }: PositionedArrow, palette: DiagramPale
   const { shape, term } = arrow.message;
   const figure = MESSAGE_GLYPHS[shape];
   const at = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-  const angle = figure.turns ? (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI : 0;
-  const edge = figure.neutral ? palette.ink : termColour(palette, term);
-  const fill = figure.neutral || term === undefined ? palette.ink : (palette.hue[palette.hues(term)] ?? palette.ink);
+  const angle = figure.rotates ? (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI : 0;
+  const edge = figure.isNeutral ? palette.ink : termColour(palette, term);
+  const fill = figure.isNeutral || term === undefined ? palette.ink : (palette.hue[palette.hues(term)] ?? palette.ink);
   return figure.parts.map(({ d, paint }) => ({
     d,
     at,
@@ -178,7 +178,7 @@ function shapeFigures({ arrow, from, to }: PositionedArrow, palette: DiagramPale
   }));
 }
 
-const STATE_DASH: Readonly<Record<PositionedInterval["stretch"]["state"], readonly number[] | undefined>> = {
+const STATE_DASH: Readonly<Record<PositionedInterval["interval"]["state"], readonly number[] | undefined>> = {
   up: [],
   paused: [2, 6],
   down: undefined,
@@ -190,11 +190,11 @@ const MIN_LENGTH_FOR_STATE = 60;
 function drawLifelineInterval(
   strokes: Strokes,
   labels: DiagramLabel[],
-  { stretch, from, to }: PositionedInterval,
+  { interval, from, to }: PositionedInterval,
   palette: DiagramPalette,
   isLit: boolean,
 ): void {
-  const { state, role, term } = stretch;
+  const { state, role, term } = interval;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   // If an interval began before the visible part, its text is at the beginning of the visible part.
   const beside =
@@ -231,24 +231,31 @@ function drawEvent(
   opacity: number,
   isLit: boolean,
 ): void {
-  const { event, at } = planned;
+  const { event, point } = planned;
   if (isLit) {
-    dot(strokes.of(palette.ink, EVENT.litEdge, [], 1, 1), at);
-    dot(strokes.of(palette.surface, EVENT.litGround, [], 1, 2), at);
+    dot(strokes.of(palette.ink, EVENT.litEdge, [], 1, 1), point);
+    dot(strokes.of(palette.surface, EVENT.litGround, [], 1, 2), point);
   }
   if (event.id > 0) {
-    dot(strokes.of(palette.ink, EVENT.edge, [], opacity, 3), at);
-    dot(strokes.of(palette.surface, EVENT.centre, [], opacity, 4), at);
+    dot(strokes.of(palette.ink, EVENT.edge, [], opacity, 3), point);
+    dot(strokes.of(palette.surface, EVENT.centre, [], opacity, 4), point);
   } else if (opacity === 1) {
     // Commands are diamonds, to set them apart from other events.
-    figures.push({ d: "M0-8L8 0L0 8L-8 0Z", at, angle: 0, scale: 1, fill: palette.ink, stroke: palette.surface });
+    figures.push({
+      d: "M0-8L8 0L0 8L-8 0Z",
+      at: point,
+      angle: 0,
+      scale: 1,
+      fill: palette.ink,
+      stroke: palette.surface,
+    });
   }
 }
 
 /** Names the controller's decisions on the side of its line that has no arrows, if there is space on that side. */
 function decisionLabels({ direction, events }: SpacetimeLayout, palette: DiagramPalette): readonly DiagramLabel[] {
-  return events.flatMap(({ event, at: { x, y } }): readonly DiagramLabel[] => {
-    const text = event.who === CONTROLLER ? labelDecisions(event) : "";
+  return events.flatMap(({ event, point: { x, y } }): readonly DiagramLabel[] => {
+    const text = event.actor === CONTROLLER ? labelDecisions(event) : "";
     if (text === "") return [];
     const look = { text, colour: palette.ink, isStrong: true };
     if (direction === "down") return [{ ...look, at: { x: x + 11, y: y + 4 }, anchor: "start" }];
@@ -307,15 +314,15 @@ class OccupiedPositions {
 
   /** True for the first arrow with this sender and receiver that begins here, within a pixel or two. */
   isNew({ direction }: SpacetimeLayout, { arrow, from }: PositionedArrow): boolean {
-    const { message, reach } = arrow;
+    const { message, drawnFraction } = arrow;
     const along = Math.round((direction === "right" ? from.x : from.y) / GRID) + 1_000;
-    return this.#take(((along * 256 + message.from) * 256 + message.to) * 2 + (reach < 1 ? 1 : 0));
+    return this.#take(((along * 256 + message.from) * 256 + message.to) * 2 + (drawnFraction < 1 ? 1 : 0));
   }
 
   /** True for the first event at this position of a line, within a few pixels. */
-  isNewEvent({ direction }: SpacetimeLayout, { event, at }: PositionedEvent): boolean {
-    const along = Math.round((direction === "right" ? at.x : at.y) / (2 * GRID)) + 1_000;
-    return this.#take(-(along * 256 + (event.who ?? 0)));
+  isNewEvent({ direction }: SpacetimeLayout, { event, point }: PositionedEvent): boolean {
+    const along = Math.round((direction === "right" ? point.x : point.y) / (2 * GRID)) + 1_000;
+    return this.#take(-(along * 256 + (event.actor ?? 0)));
   }
 
   #take(place: number): boolean {
@@ -335,9 +342,9 @@ export function buildDisplayList(
   const strokes = new Strokes();
   const figures: DiagramShape[] = [];
   const labels = [...decisionLabels(plan, palette)];
-  for (const { from, to } of plan.quietLines) strokes.of(palette.lineStrong, 1).push(from.x, from.y, to.x, to.y);
-  for (const stretch of plan.stretches)
-    drawLifelineInterval(strokes, labels, stretch, palette, stretch.stretch.who === replica);
+  for (const { from, to } of plan.clientLines) strokes.of(palette.lineStrong, 1).push(from.x, from.y, to.x, to.y);
+  for (const stretch of plan.intervals)
+    drawLifelineInterval(strokes, labels, stretch, palette, stretch.interval.address === replica);
   const density = densityOf(plan.arrows);
   const places = new OccupiedPositions();
   for (const planned of plan.arrows) {

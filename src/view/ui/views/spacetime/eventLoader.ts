@@ -43,14 +43,14 @@ export class EventLoader {
   want(from: number, to: number): void {
     const frame = this.#services.frames.latest;
     if (frame === undefined || this.#isAsking || this.#isClosed) return;
-    const { runId, travelled, playing, preview } = frame;
-    if (runId !== this.#of.runId || travelled.branch !== this.#of.branch || preview !== this.#of.preview) {
-      this.#of = { runId, branch: travelled.branch, preview };
+    const { runId, extent, isPlaying, preview } = frame;
+    if (runId !== this.#of.runId || extent.branch !== this.#of.branch || preview !== this.#of.preview) {
+      this.#of = { runId, branch: extent.branch, preview };
       this.#passage = EMPTY_SEGMENT;
       this.#onChange();
     }
-    if (playing && performance.now() - this.#askedAt < REQUEST_INTERVAL_MS) return;
-    const part = this.#missing(Math.max(0, Math.floor(from)), Math.min(Math.ceil(to), travelled.end + 1));
+    if (isPlaying && performance.now() - this.#askedAt < REQUEST_INTERVAL_MS) return;
+    const part = this.#missing(Math.max(0, Math.floor(from)), Math.min(Math.ceil(to), extent.end + 1));
     if (part !== undefined) void this.#ask(part.from, part.to);
   }
 
@@ -70,7 +70,7 @@ export class EventLoader {
     this.#askedAt = performance.now();
     try {
       const { session } = this.#services;
-      this.#take(await session.ask("chronicle", { from: micros(from), to: micros(to), limit: MAX_SEGMENT_EVENTS }));
+      this.#take(await session.query("chronicle", { from: micros(from), to: micros(to), limit: MAX_SEGMENT_EVENTS }));
     } catch {
       // If the run has stopped because of an error, the page shows that elsewhere. The known events stay.
     } finally {

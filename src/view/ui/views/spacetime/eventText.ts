@@ -6,7 +6,7 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../../model/protocol/events/chronicle.ts";
-import { nameAsOf, shownName } from "../../../names/shownNames.ts";
+import { shownName, withNamesAsOf } from "../../../names/shownNames.ts";
 import { describeTracedMessage, toMidSentence } from "../../../narration/events/claimText.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../../../narration/events/eventText.ts";
 import { formatItem } from "../../../narration/itemNames.ts";
@@ -35,7 +35,7 @@ export function describeDiagramEvent(
   received: ChronicleMessage | undefined,
   context: NarrationContext,
 ): string {
-  return nameAsOf(event.at, () => describeTrigger(event, received, context));
+  return withNamesAsOf(event.at, () => describeTrigger(event, received, context));
 }
 
 function describeTrigger(
@@ -48,7 +48,8 @@ function describeTrigger(
       .map((fact) => describeEvent(fact, context))
       .map((text, at) => (at === 0 ? text : toMidSentence(text)))
       .join("; ");
-  const who = event.who === undefined ? "someone" : event.who === CONTROLLER ? "The controller" : shownName(event.who);
+  const who =
+    event.actor === undefined ? "someone" : event.actor === CONTROLLER ? "The controller" : shownName(event.actor);
   const { trigger } = event;
   switch (trigger.kind) {
     case "message":
@@ -59,7 +60,7 @@ function describeTrigger(
       if (trigger.timer === "upkeep" && context.hasController) return `${who} pings the controller`;
       return `${who} ${TIMER_DESCRIPTIONS[trigger.timer]}`;
     case "ask":
-      return `${who} ${REQUEST_DESCRIPTIONS[trigger.what]}${trigger.id === "" ? "" : ` ${formatItem(trigger.id, context)}`}`;
+      return `${who} ${REQUEST_DESCRIPTIONS[trigger.operation]}${trigger.id === "" ? "" : ` ${formatItem(trigger.id, context)}`}`;
     case "told":
       return `${who} is notified of a change`;
     case "command":
@@ -71,7 +72,7 @@ function describeTrigger(
 export function describeMessageTiming(message: ChronicleMessage): string {
   const { sentAt, arrivesAt, lost } = message;
   const end = lost === undefined ? `arrives at ${formatClock(arrivesAt)}` : `lost at ${formatClock(lost.at)}`;
-  return `${nameAsOf(sentAt, () => describeTracedMessage(message))}, sent at ${formatClock(sentAt)}, ${end}`;
+  return `${withNamesAsOf(sentAt, () => describeTracedMessage(message))}, sent at ${formatClock(sentAt)}, ${end}`;
 }
 
 /** True for commands and for events that are more than routine, which the list always shows. */

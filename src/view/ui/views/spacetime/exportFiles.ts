@@ -57,12 +57,12 @@ async function logParts(
   writer: ShivizWriter,
   onShare: (share: number) => void,
 ): Promise<readonly string[]> {
-  const end = frames.latest?.travelled.end ?? ZERO;
+  const end = frames.latest?.extent.end ?? ZERO;
   const parts: string[] = [];
   for (let from = ZERO; ; ) {
-    const part = await session.ask("chronicle", { from, to: micros(end + 1), limit: EVENTS_PER_REQUEST });
+    const part = await session.query("chronicle", { from, to: micros(end + 1), limit: EVENTS_PER_REQUEST });
     parts.push(writer.next(part.events, part.messages));
-    if (!part.isCut || part.to <= from) return parts;
+    if (!part.isTruncated || part.to <= from) return parts;
     from = part.to;
     onShare(from / Math.max(1, end));
   }

@@ -3,7 +3,7 @@
 import { type Address, isClient } from "../../../../base/ids.ts";
 import { orientPoint, type SpacetimeLayout } from "../../../layout/events/spacetimeLayout.ts";
 import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
-import { nameAsOf, shownName } from "../../../names/shownNames.ts";
+import { shownName, withNamesAsOf } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import type { DisplayList } from "./displayList.ts";
 import type { DiagramLabel } from "./labelOverlap.ts";
@@ -39,7 +39,7 @@ function ticksOf({
     });
   }
   const ticks = timeTicks({ start: plan.from, span: Math.max(1, plan.to - plan.from) }, plot.length);
-  return ticks.flatMap(({ at, label }) => (label === undefined ? [] : [{ along: plan.along(at), label }]));
+  return ticks.flatMap(({ at, label }) => (label === undefined ? [] : [{ along: plan.timeOffsetOf(at), label }]));
 }
 
 /** The ruler with its places on the canvas: for each tick a line across the diagram, and a label. */
@@ -61,7 +61,7 @@ export function layoutRuler(picture: DiagramPicture) {
 export function lifelineLabels({ lines, plan, plot, palette }: DiagramPicture): readonly DiagramLabel[] {
   const isRight = plan.direction === "right";
   return [...lines].map(([who, across]) => ({
-    text: nameAsOf((plan.from + plan.to) / 2, () => shownName(who)),
+    text: withNamesAsOf((plan.from + plan.to) / 2, () => shownName(who)),
     at: isRight ? { x: 8, y: plot.top + across + 5 } : { x: plot.left + across, y: 18 },
     anchor: isRight ? "start" : "middle",
     colour: palette.ink,
@@ -80,7 +80,7 @@ export function paintDiagram(context: CanvasRenderingContext2D, picture: Diagram
   context.clip();
   context.translate(plot.left, plot.top);
   paintDisplayList(context, drawing, palette);
-  paintPlayhead(context, picture, plan.along(now));
+  paintPlayhead(context, picture, plan.timeOffsetOf(now));
   context.restore();
   for (const name of lifelineLabels(picture)) paintText(context, name, palette);
 }

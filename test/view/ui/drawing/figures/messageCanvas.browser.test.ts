@@ -8,13 +8,13 @@ import { readPalette } from "../../../../../src/view/ui/drawing/figures/palette.
 import { aFlight, aFrame, aLostFlight, r1, r2 } from "../../../../support/frames.ts";
 
 it("moves a lost message's burst with its link while paused", () => {
-  const frame = aFrame({ playing: false });
+  const frame = aFrame({ isPlaying: false });
   const lost = { ...frame, flights: [aLostFlight(r1, r2, frame.virtualNow)] };
   const layoutFor = (width: number, height: number) =>
     computeFullLayout({ width, height }, { ring: replicaIds(3), clients: [], groups: [], scope: "plain" });
   const options = {
-    ...{ palette: readPalette(document.body), tooQuick: false, isStill: false },
-    ...{ chosen: undefined, resolution: 1 },
+    ...{ palette: readPalette(document.body), isTooFast: false, reducesMotion: false },
+    ...{ selectedId: undefined, resolution: 1 },
   };
   const pictureAfter = (...layouts: readonly ReturnType<typeof layoutFor>[]) => {
     const canvas = document.createElement("canvas");
@@ -28,12 +28,12 @@ it("moves a lost message's burst with its link while paused", () => {
 });
 
 it("repaints a playing run once a message has moved by a pixel, and a paused run always", () => {
-  const start = aFrame({ playing: true, playbackRate: 0.02 });
+  const start = aFrame({ isPlaying: true, playbackRate: 0.02 });
   const frame = { ...start, flights: [aFlight(r1, r2, 0.4, {}, start.virtualNow)] };
   const cast = { ring: replicaIds(3), clients: [], groups: [], scope: "plain" } as const;
   const layout = computeFullLayout({ width: 1124, height: 696 }, cast);
   const palette = readPalette(document.body);
-  const options = { palette, tooQuick: false, isStill: false, chosen: undefined, resolution: 1 };
+  const options = { palette, isTooFast: false, reducesMotion: false, selectedId: undefined, resolution: 1 };
   const repaintsAfter = (elapsed: number, parts: Partial<typeof frame> = {}) => {
     const canvas = document.createElement("canvas");
     const flights = new MessageCanvas(canvas);
@@ -45,6 +45,6 @@ it("repaints a playing run once a message has moved by a pixel, and a paused run
   };
   expect(repaintsAfter(5)).toBe(false);
   expect(repaintsAfter(300)).toBe(true);
-  expect(repaintsAfter(5, { playing: false })).toBe(true);
+  expect(repaintsAfter(5, { isPlaying: false })).toBe(true);
   expect(repaintsAfter(5, { playbackRate: 0.0001 })).toBe(true);
 });

@@ -10,7 +10,7 @@ import { aFrame, aReplica, aStrip, calmCounters, leading, r1, r2 } from "../../.
 
 function cardTexts(
   parts: Parameters<typeof aReplica>[1],
-  { isTerse = false, gone = 0, lostBefore = 0, missing = 0, textSize = 15, namesFollower = true } = {},
+  { isTerse = false, lostCount = 0, lostBefore = 0, missingCount = 0, textSize = 15, namesFollower = true } = {},
 ) {
   const frame = aFrame({
     replicas: [aReplica(r1, parts), aReplica(r2, { status: leading([r1]) })],
@@ -28,19 +28,19 @@ function cardTexts(
   } = simpleCardText(story, {
     lag,
     queueDepth,
-    missing,
+    missingCount: missing,
     backlogLines: 1,
     textSize,
     namesFollower,
-    gone,
+    lostCount: gone,
     isTerse,
-    hasGoneLine: gone > 0 && !isTerse,
+    hasLossLine: gone > 0 && !isTerse,
   });
   return [...title, ...backlog, ...note].flatMap(({ text }) => (text === "" ? [] : [text]));
 }
 
 it("calls writes at risk even after earlier losses", () => {
-  const doomed = (alive: boolean) => ({ doomedCount: 14, alive, strip: aStrip("11111", 2) });
+  const doomed = (alive: boolean) => ({ doomedCount: 14, alive, logCells: aStrip("11111", 2) });
   expect(cardTexts(doomed(false))).toEqual(["r1 is down", "14 at risk"]);
   expect(cardTexts(doomed(false), { lostBefore: 3 })).toEqual(["r1 is down", "14 at risk"]);
   // A phone fits only one of the two.
@@ -49,15 +49,15 @@ it("calls writes at risk even after earlier losses", () => {
 });
 
 it("reports the lost writes that only this replica had", () => {
-  expect(cardTexts({}, { gone: 1 })).toEqual(["follower", "only r1 had this"]);
-  expect(cardTexts({}, { gone: 5 })).toEqual(["follower", "only r1 had these"]);
-  expect(cardTexts({}, { gone: 14 })).toEqual(["follower", "only r1 had these 14 writes"]);
-  expect(cardTexts({}, { gone: 14, isTerse: true })).toEqual(["× 14 lost"]);
+  expect(cardTexts({}, { lostCount: 1 })).toEqual(["follower", "only r1 had this"]);
+  expect(cardTexts({}, { lostCount: 5 })).toEqual(["follower", "only r1 had these"]);
+  expect(cardTexts({}, { lostCount: 14 })).toEqual(["follower", "only r1 had these 14 writes"]);
+  expect(cardTexts({}, { lostCount: 14, isTerse: true })).toEqual(["× 14 lost"]);
 });
 
 it("counts a queue beside a follower's role", () => {
-  expect(cardTexts({ queueDepth: 3 }, { missing: 3 })).toEqual(["follower", "queue 3"]);
-  expect(cardTexts({ queueDepth: 24 }, { missing: 3 })).toEqual(["follower", "queue 24"]);
+  expect(cardTexts({ queueDepth: 3 }, { missingCount: 3 })).toEqual(["follower", "queue 3"]);
+  expect(cardTexts({ queueDepth: 24 }, { missingCount: 3 })).toEqual(["follower", "queue 24"]);
 });
 
 it("shows lag and queue in every role, and instead of the role on a small card", () => {
@@ -88,10 +88,10 @@ it.each([
   const replica = aReplica(r1, { lag: seconds(3), queueDepth });
   const frame = aFrame({ replicas: [replica, aReplica(r2, { status: leading([r1]) })] });
   const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
-  const space = { isTerse: false, backlogLines: 2, textSize: 17, hasGoneLine: false, namesFollower: true } as const;
-  const { backlog = [] } = simpleCardText(story, { ...story, ...space, missing: 0, gone: 0 });
+  const space = { isTerse: false, backlogLines: 2, textSize: 17, hasLossLine: false, namesFollower: true } as const;
+  const { backlog = [] } = simpleCardText(story, { ...story, ...space, missingCount: 0, lostCount: 0 });
   expect(backlog.map(({ text }) => text)).toEqual([`queue ${queueDepth}`, "lag 3 s"]);
-  expect(backlog[0]?.signs?.filled.match(/M/g)).toHaveLength(blocks);
+  expect(backlog[0]?.icons?.filled.match(/M/g)).toHaveLength(blocks);
 });
 
 it("keeps the role, lag and queue on the smallest detailed card", () => {
@@ -114,10 +114,11 @@ it("keeps the title of a lagging leader only if the leader still has a majority"
   const replica = aReplica(r1, { lag: seconds(3), queueDepth: 11, status: { role: "leader" } });
   const frame = aFrame({ replicas: [replica, aReplica(r2, { status: leading([r1]) })] });
   const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
-  const space = { isTerse: false, backlogLines: 0, textSize: 13, hasGoneLine: false, namesFollower: true } as const;
-  const titles = [2, 3].map((held) => {
-    const answering = [{ held, needed: 3, voters: 5 }];
-    return simpleCardText({ ...story, answering }, { ...story, ...space, missing: 0, gone: 0 }).title[0]?.text;
+  const space = { isTerse: false, backlogLines: 0, textSize: 13, hasLossLine: false, namesFollower: true } as const;
+  const titles = [2, 3].map((responding) => {
+    const voterTallies = [{ responding, needed: 3, voters: 5 }];
+    return simpleCardText({ ...story, voterTallies }, { ...story, ...space, missingCount: 0, lostCount: 0 }).title[0]
+      ?.text;
   });
   expect(titles).toEqual([undefined, "leader"]);
 });

@@ -15,7 +15,8 @@ function lineIn(disc: number, term: number, shape: "follower" | "candidate" = "f
   if (line === null || size === undefined || at === undefined) throw new Error("There is no line for the term.");
   const low = at + (size * LETTER.height) / 2;
   const text = line.textContent ?? "";
-  const half = shape === "candidate" ? computeGlyphSizes(disc / 40).diamond - low : Math.sqrt(disc ** 2 - low ** 2);
+  const half =
+    shape === "candidate" ? computeGlyphSizes(disc / 40).diamondRadius - low : Math.sqrt(disc ** 2 - low ** 2);
   return { text, spare: 2 * half - text.length * size * LETTER.width };
 }
 

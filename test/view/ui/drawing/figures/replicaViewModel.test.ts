@@ -38,6 +38,6 @@ it("shows no lag for a replica with a complete log while there is no leader", ()
   const [, whole, short] = replicas.map((replica) =>
     buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow),
   );
-  expect(whole).toMatchObject({ lag: "", late: "", unapplied: "1 not applied" });
-  expect(short).toMatchObject({ lag: "6 s", late: "6 s", unapplied: "" });
+  expect(whole).toMatchObject({ lag: "", lagText: "", unappliedText: "1 not applied" });
+  expect(short).toMatchObject({ lag: "6 s", lagText: "6 s", unappliedText: "" });
 });

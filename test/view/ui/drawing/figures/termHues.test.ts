@@ -76,16 +76,16 @@ it("gives terms 2 and 14 different colours", () => {
 });
 
 it("gives each legend cell the most common colour of the cells it explains", () => {
-  const strip = [1, 1, 2, 3].map((number) => ({ term: term(number), doomed: false }));
-  const replicas = [aReplica(r1, { strip, status: { commitIndex: logIndex(3) } })];
+  const logCells = [1, 1, 2, 3].map((number) => ({ term: term(number), isDoomed: false }));
+  const replicas = [aReplica(r1, { logCells, status: { commitIndex: logIndex(3) } })];
   const frame = aFrame({ replicas, stripIndices: [1, 2, 3, 4].map(logIndex) });
   expect(buildLegendContent(frame, new Map(), false).cellHues).toMatchObject({ committed: 1, appended: 4 });
 });
 
 it("explains grey cells where a replica has entries only in its snapshot", () => {
   const marksWith = (lastLogIndex: number) => {
-    const strip = [{ term: term(0), doomed: false }];
-    const replicas = [aReplica(r1, { strip, lastLogIndex: logIndex(lastLogIndex) })];
+    const logCells = [{ term: term(0), isDoomed: false }];
+    const replicas = [aReplica(r1, { logCells, lastLogIndex: logIndex(lastLogIndex) })];
     return buildLegendContent(aFrame({ replicas, stripIndices: [logIndex(5)] }), new Map(), false).marks;
   };
   expect(marksWith(5)).toContain("covered");
@@ -95,8 +95,8 @@ it("explains grey cells where a replica has entries only in its snapshot", () =>
 it("explains dotted cells where a replica lacks several entries of another", () => {
   const stripIndices = [1, 2, 3, 4].map(logIndex);
   const holding = (id: typeof r1, last: number) => {
-    const strip = stripIndices.map((index) => ({ term: term(index <= last ? 1 : 0), doomed: false }));
-    return aReplica(id, { strip, lastLogIndex: logIndex(last) });
+    const logCells = stripIndices.map((index) => ({ term: term(index <= last ? 1 : 0), isDoomed: false }));
+    return aReplica(id, { logCells, lastLogIndex: logIndex(last) });
   };
   const marksWith = (last: number) =>
     buildLegendContent(aFrame({ replicas: [holding(r1, 4), holding(r2, last)], stripIndices }), new Map(), false).marks;
@@ -104,15 +104,15 @@ it("explains dotted cells where a replica lacks several entries of another", () 
   expect(marksWith(3)).not.toContain("lacking");
   // The log of a replica that has left is not drawn.
   const replicas = [holding(r1, 4), { ...holding(r2, 1), membership: "left" as const }];
-  const group = { members: { voters: [r1], learners: [] }, orders: [] };
-  const { marks } = buildLegendContent({ ...aFrame({ replicas, stripIndices }), group }, new Map(), false);
+  const membership = { members: { voters: [r1], learners: [] }, requests: [] };
+  const { marks } = buildLegendContent({ ...aFrame({ replicas, stripIndices }), membership }, new Map(), false);
   expect(marks).not.toContain("lacking");
 });
 
 it("explains the grey entries of an older term whose colour has been reused", () => {
   const frameWith = (newest: number) => {
-    const strip = [1, 1, newest].map((number) => ({ term: term(number), doomed: false }));
-    const replicas = [aReplica(r1, { strip, status: { commitIndex: logIndex(3) } })];
+    const logCells = [1, 1, newest].map((number) => ({ term: term(number), isDoomed: false }));
+    const replicas = [aReplica(r1, { logCells, status: { commitIndex: logIndex(3) } })];
     return { ...aFrame({ replicas, stripIndices: [1, 2, 3].map(logIndex) }), leaderships: [] };
   };
   expect(listGreyTerms(frameWith(7))).toEqual([1]);

@@ -62,7 +62,7 @@ it("updates stage labels, but keeps their translation while the text is unchange
   const line = createTextLine(document.body, "");
   const label = document.body.appendChild(document.createElement("span"));
   const draw = async (text: string) => {
-    line.say([{ text }]);
+    line.setText([{ text }]);
     writeText(label, text);
     await observed();
     return [line.element.textContent, label.textContent];

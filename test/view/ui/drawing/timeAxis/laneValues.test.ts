@@ -1,6 +1,6 @@
 // Tests the values of the hints and recall lanes.
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId, slotOf } from "../../../../../src/base/ids.ts";
 import { type Micros, seconds } from "../../../../../src/base/units.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
@@ -20,15 +20,15 @@ import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../../support/lea
 it.each([1, 2, 3].slice(0, caseCount(3, 1)))("counts all hints held for an isolated replica, seed %i", (seed) => {
   const away = replicaId(1 + (seed % 5));
   const run = new InlineRun(leaderlessTestConfig({ seed }), CONTENDED_DATASET);
-  const monitor = attachMonitor(run.state, { verdicts: false, customers: false, view: false });
+  const monitor = attachMonitor(run.state, { verdicts: false, answerQuality: false, view: false });
   run.command({ kind: "isolate", replicaId: away });
   run.runFor(seconds(2));
-  const letters = run.state.members.flatMap(({ disk }) => disk.peerDisk?.hints ?? []);
+  const letters = run.state.members.flatMap(({ disk }) => disk.leaderlessDisk?.hints ?? []);
   const own = letters.filter(({ to }) => to === away);
   expect(own.length).toBeGreaterThan(0);
-  const peers = present(monitor.peers, "who lacks what");
+  const peers = assertDefined(monitor.divergence, "who lacks what");
   const sample = sampleLeaderlessLag(peers, run.state, run.state.now);
-  expect(sample.kept?.[slotOf(away)]).toBe(own.length);
+  expect(sample.hintCounts?.[slotOf(away)]).toBe(own.length);
   const reading = readLanesAt({ ...EMPTY_LANES, samples: [sample] }, [], run.state.now, away, seconds(1));
   expect(describeLaneValues(reading, AXIS_KINDS.leaderless)).toContain(`hints ${own.length} for r${away}`);
 });
@@ -36,9 +36,9 @@ it.each([1, 2, 3].slice(0, caseCount(3, 1)))("counts all hints held for an isola
 it("names the selected replica, so that its lag of zero is not read as the cluster's", () => {
   const lanes = { ...EMPTY_LANES, samples: [{ at: seconds(9), lag: [0, 0, seconds(3.8)], queueDepth: [0, 0, 7] }] };
   const worst = formatLaneValues(readLanesAt(lanes, [], seconds(9), undefined, seconds(1)));
-  expect(worst.lag).toEqual({ value: "3.8 s", owner: "r3" });
+  expect(worst.lag).toEqual({ value: "3.8 s", replicaName: "r3" });
   const selected = readLanesAt(lanes, [], seconds(9), replicaId(1), seconds(1));
-  expect(formatLaneValues(selected).lag).toEqual({ value: "0 ms", owner: "r1" });
+  expect(formatLaneValues(selected).lag).toEqual({ value: "0 ms", replicaName: "r1" });
   expect(describeLaneValues(selected, AXIS_KINDS.led)).toContain("queue 0 on r1; search recall unknown on r1");
 });
 

@@ -1,6 +1,6 @@
 // Write outages on the timeline, from real runs: in each kind of cluster, after seeking, and in lessons.
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { LANES, layoutAxisRows, layoutShardRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { describeWriteOutages } from "../../../../../src/view/narration/writes/writeOutcomeText.ts";
@@ -54,9 +54,9 @@ it("does not call a rise in latency an outage, on the timeline or in a story", a
   ];
   const { store, bars, labels } = await openRun({ cluster: { leader: "r1" }, actions });
   for (const label of labels()) expect(label).toMatch(/^slow writes/);
-  const { from } = present(bars().overall[0], "a bar");
+  const { from } = assertDefined(bars().overall[0], "a bar");
   expect(describeOutagesAt(bars(), from, END)).toEqual([expect.stringMatching(/^Slow writes/)]);
-  const requests = present(store.getState().requests, "the requests");
+  const requests = assertDefined(store.getState().requests, "the requests");
   expect(describeWriteOutages(requests, from, END)).toBe("Clients saw no write outage.");
 });
 
@@ -91,7 +91,7 @@ it("shows which shards have an outage, and only its own in an open shard", async
 it("hides outages until a lesson's last question is answered", async () => {
   const state = (await openRun(SYNCHRONOUS)).store.getState();
   const scenario = lessonNamed("who-can-save");
-  const last = present(scenario.lesson, "scenes").scenes.findLastIndex(({ ask }) => ask !== undefined);
+  const last = assertDefined(scenario.lesson, "scenes").scenes.findLastIndex(({ ask }) => ask !== undefined);
   const { lessonProgress } = await (await lessonStops(scenario)).stopAt(last, "asking");
   expect(selectVisibleOutages({ ...state, scenario, lessonProgress })).toBe(NO_OUTAGES);
   expect(selectVisibleOutages({ ...state, scenario, lessonProgress: { ...lessonProgress, step: "answered" } })).toBe(

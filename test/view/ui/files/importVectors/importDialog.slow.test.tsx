@@ -237,11 +237,11 @@ describe("a run that was made with a file", () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
     const app = await renderPage();
     const opened: ImportedDataset[] = [];
-    const goOn = async (found: ImportedDataset) => {
+    const resume = async (found: ImportedDataset) => {
       opened.push(found);
       expect(isDatasetInMemory(data)).toBe(true);
     };
-    app.store.getState().openDialog({ kind: "load", request: { wanted: { by: "This link", data, goOn } } });
+    app.store.getState().openDialog({ kind: "load", request: { required: { sourceName: "This link", data, resume } } });
     const dialog = within(await screen.findByRole("dialog", { name: "A file is missing" }));
     expect(dialog.getByText("This link was made with items.jsonl (9.6 kB). Open that file to continue.")).toBeVisible();
     await choose(app, jsonLines("items.jsonl", sampleJsonLines(99)));
@@ -261,11 +261,13 @@ describe("a legacy run whose file now parses differently", () => {
     const { data: now } = await readVectorTable("items.jsonl", sampleJsonLines());
     const { fileDigest: _, ...before } = { ...now, digest: "0123456789abcdef", rows: 101 };
     const app = await renderPage();
-    const goOn = async (found: ImportedDataset) => {
+    const resume = async (found: ImportedDataset) => {
       expect(found).toMatchObject({ digest: before.digest, rows: 100 });
       expect(isDatasetInMemory(before)).toBe(true);
     };
-    app.store.getState().openDialog({ kind: "load", request: { wanted: { by: "This link", data: before, goOn } } });
+    app.store
+      .getState()
+      .openDialog({ kind: "load", request: { required: { sourceName: "This link", data: before, resume } } });
     await choose(app, jsonLines());
     expect(
       await screen.findByText(/^items\.jsonl is now read differently .*\(100 x 6 instead of 101 x 6/),

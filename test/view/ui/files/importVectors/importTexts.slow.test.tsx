@@ -96,7 +96,7 @@ describe("importing texts", () => {
 
   it("shows the time left", async () => {
     const embedFile: EmbeddingService["embedFile"] = (_file, _name, report) =>
-      new Promise(() => report({ step: "texts", share: 0.25, secondsLeft: 170 }));
+      new Promise(() => report({ step: "texts", fraction: 0.25, secondsLeft: 170 }));
     await click(await drop(FAQ_CSV, { ...withModel(), embedFile }), "Start the run");
     expect(screen.getByText("25%, about 3 minutes left")).toBeVisible();
   });

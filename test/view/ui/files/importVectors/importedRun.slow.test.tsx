@@ -88,7 +88,7 @@ describe("a run with imported vectors", () => {
     await user.type(await screen.findByRole("textbox", { name: "Find another item" }), "row-12");
     await user.click(await screen.findByRole("button", { name: /row-12/ }));
     const { payload, embedding: values } = getLoadedDataset(table.data).items[12]?.drafts[0] ?? {};
-    await emit({ followed: anUnwrittenItem("row-12", payload, values) });
+    await emit({ followedItem: anUnwrittenItem("row-12", payload, values) });
     await user.click(screen.getByRole("button", { name: "Rewrite" }));
     const text = screen.getByRole("textbox", { name: "Text" });
     expect(text).toHaveValue("東京 12");
@@ -129,7 +129,7 @@ describe("a run with imported vectors", () => {
   it("finds the product page's item by text or id", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
-    const comparison = { at: seconds(5), k: 5, truth: [], answers: [], standing: [] };
+    const comparison = { at: seconds(5), k: 5, trueNearest: [], answers: [], latestItems: [] };
     const { user, session, store } = await renderDialogs({
       beside: <PollingPanel />,
       frame: frameOf(table.data),

@@ -31,7 +31,7 @@ async function reloaded(table: Awaited<ReturnType<typeof readVectorTable>>, tab:
     made += 1;
     return `${tab}-${made}`;
   };
-  const platform = { storage, locks: undefined, freshId, askToKeep: () => Promise.resolve(true) };
+  const platform = { storage, locks: undefined, freshId, requestPersistence: () => Promise.resolve(true) };
   const usual = defaultRun(5);
   const config = { ...usual, workload: { ...usual.workload, dataset: table.data } };
   registerLoadedTable(table);
@@ -40,7 +40,7 @@ async function reloaded(table: Awaited<ReturnType<typeof readVectorTable>>, tab:
   await vi.waitFor(() => expect(before.frames.latest?.config.workload.dataset).toEqual(table.data));
   const former = await RunSaver.open(before, false, platform);
   await former.autosave();
-  const { runHash } = await before.session.ask("hashNow");
+  const { runHash } = await before.session.query("hashNow");
   const after = await createHeadlessPage();
   const keeper = await RunSaver.open(after, true, platform);
   expect(keeper.tab).toBe(former.tab);
@@ -56,7 +56,7 @@ describe("a run of loaded vectors after a reload", () => {
     await openSavedRun(after, keeper, former, false);
     expect(after.store.getState().dialog).toBeUndefined();
     expect(isDatasetInMemory(table.data)).toBe(true);
-    expect((await after.session.ask("hashNow")).runHash).toBe(runHash);
+    expect((await after.session.query("hashNow")).runHash).toBe(runHash);
     expect(keeper.tab).toBe(former.id);
   });
 
@@ -65,12 +65,12 @@ describe("a run of loaded vectors after a reload", () => {
     const { after, keeper, former, runHash } = await reloaded(table, "asked");
     await openSavedRun(after, keeper, former, false);
     const { dialog } = after.store.getState();
-    expect(dialog).toMatchObject({ kind: "load", request: { wanted: { by: "“Seed 5”", data: table.data } } });
+    expect(dialog).toMatchObject({ kind: "load", request: { required: { sourceName: "“Seed 5”", data: table.data } } });
     await keeper.autosave();
     expect(keeper.tab).not.toBe(former.id);
     expect((await keeper.runs.get(former.id))?.text).toContain(table.data.digest);
     registerLoadedTable(table);
-    if (dialog?.kind === "load") await dialog.request?.wanted?.goOn(table.data);
-    expect((await after.session.ask("hashNow")).runHash).toBe(runHash);
+    if (dialog?.kind === "load") await dialog.request?.required?.resume(table.data);
+    expect((await after.session.query("hashNow")).runHash).toBe(runHash);
   });
 });

@@ -1,6 +1,6 @@
 // Powering the whole cluster off and on, against a real session.
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { performStoryAction } from "../../../../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../../../../src/view/narration/selectStory.ts";
@@ -30,11 +30,11 @@ it.each([
   const listAllowed = (): boolean[] => [OFF, ON].map(({ isAllowed }) => isAllowed(store.getState()));
   expect(listAllowed()).toEqual([true, false]);
   await session.play();
-  await expect.poll(() => frames.latest?.playing).toBe(true);
+  await expect.poll(() => frames.latest?.isPlaying).toBe(true);
 
   await performAction(OFF, page);
   await expect.poll(listAllowed).toEqual([false, true]);
-  await expect.poll(() => frames.latest?.playing).toBe(true);
+  await expect.poll(() => frames.latest?.isPlaying).toBe(true);
   const times = (await session.inputs()).inputs.commands.filter(({ at }) => at >= seconds(3)).map(({ at }) => at);
   expect(times).toEqual(Array(machines).fill(times[0]));
 
@@ -47,7 +47,7 @@ it.each([
   const { sentence, reason, step } = getStory();
   expect([sentence, step?.label]).toEqual([`Writes have stopped: all ${who} are down.`, "Power on the cluster"]);
   expect(reason.includes("controller")).toBe(store.getState().controller !== undefined);
-  await performStoryAction(page, present(step, "the button").action);
+  await performStoryAction(page, assertDefined(step, "the button").action);
   await expect.poll(listAllowed).toEqual([true, false]);
   expect(getStory().sentence).not.toBe(sentence);
 });
@@ -72,7 +72,7 @@ it("starts no branch if the run advances between the restarts", async () => {
   });
   await performStoryAction(
     { ...page, session: slowSession },
-    present(selectStory(store.getState()).step, "the button").action,
+    assertDefined(selectStory(store.getState()).step, "the button").action,
   );
   expect(sent).toBe(3);
   expect(store.getState().branches).toEqual([]);

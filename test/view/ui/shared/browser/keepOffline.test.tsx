@@ -68,7 +68,7 @@ it("shows a persistent notice when an update is available", async () => {
   worker.dispatchEvent(new MessageEvent("message", { data: [script] }));
   expect(said(store)).toBeUndefined();
   worker.dispatchEvent(new MessageEvent("message", { data: [other] }));
-  expect(store.getState().notice).toMatchObject({ text: expect.stringMatching(/^A new version/), stays: true });
+  expect(store.getState().notice).toMatchObject({ text: expect.stringMatching(/^A new version/), isSticky: true });
 });
 
 it("restores the update notice after another notice, until it is dismissed", async () => {

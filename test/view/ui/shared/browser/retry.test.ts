@@ -31,9 +31,9 @@ it("retries until it succeeds, reporting each failure", async () => {
 
 it("rejects with the last error when cancelled or out of attempts", async () => {
   const ask = failing(9);
-  await expect(retryWithBackoff(ask, { isWanted: () => false })).rejects.toThrow("The network is away.");
+  await expect(retryWithBackoff(ask, { isStillNeeded: () => false })).rejects.toThrow("The network is away.");
   expect(ask).toHaveBeenCalledTimes(1);
-  const tried = expect(retryWithBackoff(ask, { tries: 3 })).rejects.toThrow("The network is away.");
+  const tried = expect(retryWithBackoff(ask, { maxAttempts: 3 })).rejects.toThrow("The network is away.");
   await vi.runAllTimersAsync();
   await tried;
   expect(ask).toHaveBeenCalledTimes(4);

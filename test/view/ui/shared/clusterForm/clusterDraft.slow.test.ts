@@ -17,9 +17,9 @@ import { edit, INITIALS } from "./clusterDraftHelpers.ts";
 describe("a draft", () => {
   it.each(PRESETS)("writes nothing but the name and the replica count for $title", ({ name, cluster }) => {
     for (const initial of [{}, { cluster: { preset: "patroni-sync" } }, { cluster: { preset: "mongodb" } }] as const) {
-      const { setup, dropped } = edit(initial, { replicas: "5" }, { system: name });
+      const { setup, droppedSettings } = edit(initial, { replicas: "5" }, { system: name });
       expect(setup).toEqual({ cluster: { preset: name, replicas: 5 } });
-      expect(dropped).toEqual([]);
+      expect(droppedSettings).toEqual([]);
     }
     expect(edit({}, {}, { system: name }).texts.replicas).toBe(String(cluster.replicas));
   });
@@ -105,7 +105,7 @@ describe("any draft", () => {
         zones: Number(texts.zones) || 1,
         machines: texts.machines && Number(texts.machines),
       });
-      expect(edit(setup, {}, {}, sample.purpose)).toMatchObject({ setup, dropped: [] });
+      expect(edit(setup, {}, {}, sample.purpose)).toMatchObject({ setup, droppedSettings: [] });
     });
     fc.assert(property, { seed: 1, numRuns: 200 });
   });

@@ -1,6 +1,6 @@
 // The cluster form's logic: a draft gives a setup that runs, or a problem on a field.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
@@ -67,7 +67,7 @@ describe("a draft", () => {
   });
 
   it.each(INITIALS)("changes nothing if it is unchanged or retyped: %j", (initial) => {
-    expect(edit(initial, {})).toMatchObject({ setup: initial, dropped: [] });
+    expect(edit(initial, {})).toMatchObject({ setup: initial, droppedSettings: [] });
     expect(edit(initial, edit(initial, {}).texts).setup).toEqual(initial);
   });
 
@@ -97,20 +97,23 @@ describe("a draft", () => {
   });
 
   it("keeps zones and their latencies while their numbers stay", () => {
-    expect(edit(REGIONS, { failoverAfter: "2 s" })).toMatchObject({ setup: REGIONS, dropped: [] });
+    expect(edit(REGIONS, { failoverAfter: "2 s" })).toMatchObject({ setup: REGIONS, droppedSettings: [] });
     expect(edit(SHARDED, { shards: "3" })).toMatchObject({
       setup: { shards: { zones: SHARDED.shards?.zones } },
-      dropped: [],
+      droppedSettings: [],
     });
-    expect(edit(REGIONS, { replicas: "4" }).dropped).toEqual([]);
-    expect(edit(REGIONS, { zones: "3" }).dropped).toEqual(["the controller’s zone", "the latencies between zones"]);
+    expect(edit(REGIONS, { replicas: "4" }).droppedSettings).toEqual([]);
+    expect(edit(REGIONS, { zones: "3" }).droppedSettings).toEqual([
+      "the controller’s zone",
+      "the latencies between zones",
+    ]);
   });
 
   it("keeps the options that the form does not show, and names those that it cannot keep", () => {
-    expect(edit(TUNED, { writeQuorum: "4" })).toMatchObject({ setup: TUNED, dropped: [] });
-    const { setup, dropped } = edit(TUNED, { shards: "2" }, { system: "opensearch" });
+    expect(edit(TUNED, { writeQuorum: "4" })).toMatchObject({ setup: TUNED, droppedSettings: [] });
+    const { setup, droppedSettings } = edit(TUNED, { shards: "2" }, { system: "opensearch" });
     expect(setup?.workload).toEqual({ dataset: "colours", writesPerSecond: 7 });
-    expect(dropped).toEqual([
+    expect(droppedSettings).toEqual([
       "the read policy",
       "the first leader",
       "the choice of indexed replicas",
@@ -153,7 +156,7 @@ describe("a draft", () => {
   });
 
   it("respects a lock on sharding", () => {
-    const draft = { ...draftOfSetup({}), typed: { shards: "3" } };
+    const draft = { ...draftOfSetup({}), editedTexts: { shards: "3" } };
     expect(resolveDraft({ initial: {}, purpose: "stage", shardingLock: "Locked." }, draft).problems).toEqual({
       shards: "Locked.",
     });
@@ -177,8 +180,8 @@ describe("a database's own settings", () => {
   it("survive a switch between presets of one database, also from the stage", () => {
     for (const initial of [edited, describeConfig(configOfSetup(edited))]) {
       const { system } = withText(draftOfSetup(initial), "settings.synchronous_mode", "true");
-      const { setup = {}, dropped } = edit(initial, {}, { system });
-      expect([setup, dropped]).toEqual([{ cluster: { ...edited.cluster, preset: "patroni-sync" } }, []]);
+      const { setup = {}, droppedSettings } = edit(initial, {}, { system });
+      expect([setup, droppedSettings]).toEqual([{ cluster: { ...edited.cluster, preset: "patroni-sync" } }, []]);
       expect(edit(setup, {}, { system: "patroni" }).setup).toEqual(edited);
     }
   });
@@ -225,19 +228,19 @@ describe("a run's description", () => {
 });
 
 describe("the searches of a draft", () => {
-  const configOf = ({ setup }: ResolvedDraft) => configOfSetup(present(setup, "a setup"));
+  const configOf = ({ setup }: ResolvedDraft) => configOfSetup(assertDefined(setup, "a setup"));
 
   it("follow the database and its shards", () => {
     const own: ClusterSetup = { workload: { writesPerSecond: 7, hedgeAfter: "80ms", retries: 1 } };
     const chosen = edit(own, {}, { system: "opensearch" });
     expect(configOf(chosen).workload).toMatchObject({ writesPerSecond: 7, askAgainAfter: 0, retries: 3 });
-    expect(chosen.dropped).toEqual(["retries, load balancing and queue options"]);
+    expect(chosen.droppedSettings).toEqual(["retries, load balancing and queue options"]);
     const initial = describeConfig(configOf(chosen));
     expect(configOf(edit(initial, {}, { system: "qdrant" })).workload.retries).toBeUndefined();
     for (const healAfter of ["60 s", "never"]) {
       const sharded = edit(initial, { shards: "3", healAfter });
       expect(configOf(sharded)).toMatchObject({ shards: { routing: "leastBusy" }, workload: { askAgainAfter: 0 } });
-      expect(sharded.dropped).toEqual([]);
+      expect(sharded.droppedSettings).toEqual([]);
     }
   });
 

@@ -82,9 +82,9 @@ export const INITIALS: readonly ClusterSetup[] = [
 
 export function edit(
   initial: ClusterSetup,
-  typed: FieldTexts,
+  editedTexts: FieldTexts,
   choice: Partial<ClusterDraft> = {},
   purpose: Purpose = "stage",
 ): ResolvedDraft {
-  return resolveDraft({ initial, purpose }, { ...draftOfSetup(initial), ...choice, typed });
+  return resolveDraft({ initial, purpose }, { ...draftOfSetup(initial), ...choice, editedTexts });
 }

@@ -34,10 +34,10 @@ const WATCHED: ClusterSetup = {
   shards: { count: 3, machines: 6 },
 };
 
-function resolve(initial: ClusterSetup, typed: FieldTexts, system?: System) {
+function resolve(initial: ClusterSetup, editedTexts: FieldTexts, system?: System) {
   const resolved = resolveDraft(
     { initial, purpose: "drill" },
-    { ...draftOfSetup(initial), typed, ...(system && { system }) },
+    { ...draftOfSetup(initial), editedTexts, ...(system && { system }) },
   );
   expect(resolved.problems).toEqual({});
   return { ...resolved, controller: resolved.setup?.cluster?.controller };
@@ -85,12 +85,12 @@ it("keeps a file's list for as long as its machines exist, and says when it cann
   expect(resolve(LISTED, { replicas: "4" })).toMatchObject({
     texts: { placement: "listed" },
     controller: LISTED.cluster?.controller,
-    dropped: [],
+    droppedSettings: [],
   });
   expect(resolve(LISTED, { shards: "3" }).controller).toEqual({ members: ["m1", "m3", "separate"], firstMember: "m3" });
   const smaller = resolve(LISTED, { replicas: "2" });
   expect(smaller.controller).toEqual({ members: ["r1", "separate", "separate"] });
-  expect(smaller.dropped).toContain("the list of the controller’s members");
+  expect(smaller.droppedSettings).toContain("the list of the controller’s members");
   expect(resolve(LISTED, { placement: "separate" }).controller).toBeUndefined();
 });
 

@@ -1,6 +1,6 @@
 // Starts clusters from the form on a real session.
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
@@ -40,15 +40,15 @@ async function openPage(setup: ClusterSetup, commands: RunInputs["commands"] = [
 async function submit(page: HeadlessPage, draft: Partial<ClusterDraft>): Promise<void> {
   const open = { config: await readOpenConfig(page), setup: await readOpenSetup(page) };
   const { setup } = resolveDraft({ initial: open.setup, purpose: "stage" }, { ...draftOfSetup(open.setup), ...draft });
-  await startCluster(page, open, present(setup, "a valid setup"));
+  await startCluster(page, open, assertDefined(setup, "a valid setup"));
 }
 
 it.each<[ClusterSetup, Partial<ClusterDraft>, ClusterSetup]>([
-  [{}, { system: "opensearch", typed: { shards: "3", zones: "2", machines: "4" } }, SHARDED],
-  [SHARDED, { typed: { replicas: "3" } }, { ...SHARDED, cluster: { preset: "opensearch", replicas: 3 } }],
+  [{}, { system: "opensearch", editedTexts: { shards: "3", zones: "2", machines: "4" } }, SHARDED],
+  [SHARDED, { editedTexts: { replicas: "3" } }, { ...SHARDED, cluster: { preset: "opensearch", replicas: 3 } }],
   [
     SHARDED,
-    { system: "leaderless", typed: { shards: "1", zones: "1" } },
+    { system: "leaderless", editedTexts: { shards: "1", zones: "1" } },
     { cluster: { mode: "leaderless", replicas: 2 } },
   ],
 ])("starts a new run that one Undo takes back (%#)", async (initial, draft, expected) => {
@@ -81,7 +81,7 @@ it("resizes a scenario's script if only the replica count changes", async () => 
     (replicaId) => ({ at: seconds(9), command: { kind: "crash", replicaId }, script: true }) as const,
   );
   const page = await openPage({}, crashes);
-  await submit(page, { typed: { replicas: "1" } });
+  await submit(page, { editedTexts: { replicas: "1" } });
   expect(page.store.getState().dialog).toMatchObject({
     kind: "newRun",
     change: { inputs: { config: { cluster: { replicaCount: 1 } }, commands: [{ command: { replicaId: r1 } }] } },

@@ -81,7 +81,7 @@ function aLoop(session = new FakeSession({ frame: aFrame() })) {
 
 describe("the frame loop", () => {
   it("draws every frame and updates the state at most ten times a second", async () => {
-    const { store, drawn, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), playing: true } }));
+    const { store, drawn, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), isPlaying: true } }));
     await settle();
     let updates = 0;
     store.subscribe(() => {
@@ -94,7 +94,7 @@ describe("the frame loop", () => {
   });
 
   it("makes at most twenty key frames a second, and updates the state only with one", async () => {
-    const { store, frames, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), playing: true } }));
+    const { store, frames, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), isPlaying: true } }));
     await settle();
     const kinds: boolean[] = [];
     frames.subscribe((_, isKeyFrame) => kinds.push(isKeyFrame));
@@ -109,7 +109,9 @@ describe("the frame loop", () => {
   });
 
   it("makes a key frame after user input, and of every frame of a paused run", async () => {
-    const { session, frames, paint, settle, input } = aLoop(new FakeSession({ frame: { ...aFrame(), playing: true } }));
+    const { session, frames, paint, settle, input } = aLoop(
+      new FakeSession({ frame: { ...aFrame(), isPlaying: true } }),
+    );
     await settle();
     const kinds: boolean[] = [];
     frames.subscribe((_, isKeyFrame) => kinds.push(isKeyFrame));
@@ -117,7 +119,7 @@ describe("the frame loop", () => {
     input();
     await paint(1);
     await paint(1);
-    session.show({ playing: false });
+    session.show({ isPlaying: false });
     await paint(1);
     await paint(1);
     expect(kinds).toEqual([true, false, true, false, true, true]);
@@ -127,9 +129,9 @@ describe("the frame loop", () => {
     const r1 = replicaId(1);
     const userActions: readonly ((frame: Frame) => Partial<Frame>)[] = [
       () => ({ events: [done({ kind: "crash", replicaId: r1 })] }),
-      ({ playing }) => ({ playing: !playing }),
+      ({ isPlaying }) => ({ isPlaying: !isPlaying }),
       ({ runId }) => ({ runId: runId + 1 }),
-      ({ travelled }) => ({ travelled: { ...travelled, branch: travelled.branch + 1 } }),
+      ({ extent }) => ({ extent: { ...extent, branch: extent.branch + 1 } }),
     ];
     for (const sinceFold of [0, 1, 50, 99]) {
       for (const userAction of userActions) {
@@ -159,7 +161,7 @@ describe("the frame loop", () => {
   });
 
   it("applies a single seek immediately, but throttles scrubbing", async () => {
-    const { session, store, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), playing: false } }));
+    const { session, store, paint, settle } = aLoop(new FakeSession({ frame: { ...aFrame(), isPlaying: false } }));
     await settle();
     await paint(16);
     let updates = 0;
@@ -250,7 +252,7 @@ describe("the frame loop of a paused run", () => {
   }
 
   async function aSleepingLoop(): Promise<Loop> {
-    const loop = aLoop(new FakeSession({ frame: { ...aFrame(), playing: false } }));
+    const loop = aLoop(new FakeSession({ frame: { ...aFrame(), isPlaying: false } }));
     await loop.settle();
     await expectToFallAsleep(loop);
     return loop;
@@ -269,14 +271,14 @@ describe("the frame loop of a paused run", () => {
   });
 
   it.each<[string, Partial<Frame>]>([
-    ["plays", { playing: true }],
-    ["is being opened", { opening: { reached: seconds(1), end: seconds(9) } }],
-    ["waits for an index", { indexing: { done: 1, total: 9, canCancel: false } }],
+    ["plays", { isPlaying: true }],
+    ["is being opened", { loadProgress: { reachedAt: seconds(1), end: seconds(9) } }],
+    ["waits for an index", { indexProgress: { done: 1, total: 9, canCancel: false } }],
   ])("stays awake while a run %s", async (_, parts) => {
     const loop = await aSleepingLoop();
     loop.session.show(parts);
     expect(await countPulls(loop, 100)).toBe(100);
-    loop.session.show({ playing: false, opening: undefined, indexing: undefined });
+    loop.session.show({ isPlaying: false, loadProgress: undefined, indexProgress: undefined });
     await expectToFallAsleep(loop);
   });
 

@@ -8,7 +8,7 @@ import { aFrame } from "../../../../support/frames.ts";
 import { PRODUCT, startWalk } from "../../../../support/itemWalk.ts";
 
 function pausedFrame(at: number, event: number, parts: Partial<Frame> = {}): Frame {
-  const frame = aFrame({ playing: false, virtualNow: millis(at), ...parts });
+  const frame = aFrame({ isPlaying: false, virtualNow: millis(at), ...parts });
   return { ...frame, counters: { ...frame.counters, eventsProcessed: event } };
 }
 
@@ -16,11 +16,11 @@ describe("the step animation", () => {
   it("interpolates time in either direction, using the earlier frame's messages", () => {
     const [earlier, later] = [pausedFrame(5_000, 70), pausedFrame(5_010, 71)];
     const forward = createStepTween(earlier, later);
-    expect([0, 0.5, 1].map((share) => forward?.at(share).virtualNow)).toEqual([5_000, 5_005, 5_010].map(millis));
-    expect(forward?.at(0.5).flights).toBe(earlier.flights);
+    expect([0, 0.5, 1].map((share) => forward?.frameAt(share).virtualNow)).toEqual([5_000, 5_005, 5_010].map(millis));
+    expect(forward?.frameAt(0.5).flights).toBe(earlier.flights);
     const back = createStepTween(later, earlier);
-    expect([0, 0.5, 1].map((share) => back?.at(share).virtualNow)).toEqual([5_010, 5_005, 5_000].map(millis));
-    expect(back?.at(0.5).flights).toBe(earlier.flights);
+    expect([0, 0.5, 1].map((share) => back?.frameAt(share).virtualNow)).toEqual([5_010, 5_005, 5_000].map(millis));
+    expect(back?.frameAt(0.5).flights).toBe(earlier.flights);
   });
 
   it("spends a followed item's step on its messages, even if a timeout comes much later", async () => {
@@ -33,11 +33,11 @@ describe("the step animation", () => {
     const next = await walk.session.pull(PRODUCT);
     const arrival = sent.flights.find(({ shape }) => shape === "write")?.deliverAt;
     expect(arrival).toBeLessThan(next.virtualNow);
-    expect([0, 1].map((share) => createStepTween(sent, next)?.at(share).virtualNow)).toEqual([
+    expect([0, 1].map((share) => createStepTween(sent, next)?.frameAt(share).virtualNow)).toEqual([
       sent.virtualNow,
       arrival,
     ]);
-    expect([0, 1].map((share) => createStepTween(next, sent)?.at(share).virtualNow)).toEqual([
+    expect([0, 1].map((share) => createStepTween(next, sent)?.frameAt(share).virtualNow)).toEqual([
       arrival,
       sent.virtualNow,
     ]);
@@ -47,9 +47,9 @@ describe("the step animation", () => {
     const here = pausedFrame(5_000, 70);
     expect(createStepTween(undefined, here)).toBeUndefined();
     expect(createStepTween(here, pausedFrame(6_000, 90))).toBeUndefined();
-    expect(createStepTween(here, pausedFrame(5_010, 71, { playing: true }))).toBeUndefined();
+    expect(createStepTween(here, pausedFrame(5_010, 71, { isPlaying: true }))).toBeUndefined();
     expect(createStepTween(here, pausedFrame(5_010, 71, { runId: 9 }))).toBeUndefined();
-    const branched = { ...here.travelled, branch: 1 };
-    expect(createStepTween(here, pausedFrame(5_010, 71, { travelled: branched }))).toBeUndefined();
+    const branched = { ...here.extent, branch: 1 };
+    expect(createStepTween(here, pausedFrame(5_010, 71, { extent: branched }))).toBeUndefined();
   });
 });

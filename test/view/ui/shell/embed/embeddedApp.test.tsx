@@ -22,9 +22,9 @@ afterEach(() => history.replaceState(null, "", before));
 
 describe("the embedded app", () => {
   it("shows the stage, a headline, a play button and a link to the full app", async () => {
-    const { user, session } = await renderApp({ frame: aFrame({ playing: true }) });
+    const { user, session } = await renderApp({ frame: aFrame({ isPlaying: true }) });
     await user.click(await screen.findByRole("button", { name: "Pause" }));
-    expect(session.frame.playing).toBe(false);
+    expect(session.frame.isPlaying).toBe(false);
     expect(screen.getByRole("region", { name: "Stage" })).toBeVisible();
     expect(screen.getAllByRole("heading", { level: 2 })).toHaveLength(1);
     expect(screen.queryByRole("region", { name: / panel$/ })).toBeNull();
@@ -44,7 +44,7 @@ describe("the embedded app", () => {
   });
 
   it("handles keys only after a click, and until it loses the focus", async () => {
-    const { user, session } = await renderApp({ frame: aFrame({ playing: true }) });
+    const { user, session } = await renderApp({ frame: aFrame({ isPlaying: true }) });
     const sentence = await screen.findByRole("heading", { level: 2 });
     await user.keyboard("k");
     expect(session.commands).toEqual([]);

@@ -38,7 +38,7 @@ const query = (label: string): SearchQuery => ({
 
 function compared(at: Micros): SearchComparison {
   const answers = [{ replicaId: r1, alive: true, neighbours: [], vectorCount: 0 }];
-  return { at, k: 5, truth: [], answers, standing: [] };
+  return { at, k: 5, trueNearest: [], answers, latestItems: [] };
 }
 
 describe("announced search results", () => {
@@ -57,7 +57,7 @@ describe("announced search results", () => {
       rerender(within(store, <ResultsAnnouncer comparison={compared(seconds(6))} />));
     });
     expect(region).toHaveTextContent("Results for “sharp knife” at 6.000 s: r1 correct.");
-    act(() => store.patchState(({ travelled }) => ({ travelled: { ...travelled, branch: travelled.branch + 1 } })));
+    act(() => store.patchState(({ extent }) => ({ extent: { ...extent, branch: extent.branch + 1 } })));
     expect(region).toBeEmptyDOMElement();
   });
 });
@@ -73,7 +73,7 @@ const answered: UserSearch = {
     outcome: "empty",
     sentTo: [r1],
   },
-  ...{ coordinator: undefined, parts: [], wanted: 1, waitedFor: undefined, answeredBy: r1, appliedTo: undefined },
+  ...{ coordinator: undefined, parts: [], quorumSize: 1, waitedFor: undefined, answeredBy: r1, appliedTo: undefined },
   ...{ latency: undefined, recall: undefined, neighbours: [], missing: [] },
 };
 

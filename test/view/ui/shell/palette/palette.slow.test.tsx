@@ -86,10 +86,10 @@ describe("the palette's search", () => {
     act(() => store.getState().openPanel("settings"));
     await screen.findByLabelText("Seed");
     const switcher = screen.getByRole("button", { name: "Settings: switch panel" });
-    for (const { title, unavailable, perform } of buildSettingItems(store.getState())) {
+    for (const { title, unavailableReason, perform } of buildSettingItems(store.getState())) {
       switcher.focus();
       await act(async () => perform(services));
-      expect.soft(document.activeElement !== switcher, title).toBe(unavailable === undefined);
+      expect.soft(document.activeElement !== switcher, title).toBe(unavailableReason === undefined);
     }
   });
 });

@@ -10,7 +10,7 @@ import {
 } from "../../../../../src/data/scenarios/databases/presetConfig.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
-import { inEveryMode } from "../../../../../src/model/protocol/comparison.ts";
+import { settingsForEveryMode } from "../../../../../src/model/protocol/comparison.ts";
 import { electsLeader, protocolOf } from "../../../../../src/model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
@@ -113,7 +113,12 @@ it("keeps the controller's faults with shards, and drops them without a leader",
 function compareFaults(inputs: RunInputs) {
   const { cluster } = inputs.config;
   const open = { cluster, inputs, at: seconds(1), end: seconds(1) };
-  const order = buildSettingsComparison(open, inEveryMode(cluster), "faults", defaultComparisonSpan(open, "faults"));
+  const order = buildSettingsComparison(
+    open,
+    settingsForEveryMode(cluster),
+    "faults",
+    defaultComparisonSpan(open, "faults"),
+  );
   const comparer = new RunComparer(order, () => tinyDataset);
   comparer.advance();
   const runs = completedRuns(namedColumns(order, comparer.result ?? []));

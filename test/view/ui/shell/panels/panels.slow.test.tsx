@@ -33,13 +33,13 @@ function aComparison(): SearchComparison {
   return {
     at: seconds(5),
     k: 5,
-    truth: [neighbour],
+    trueNearest: [neighbour],
     answers: [
       { ...answer, replicaId: r1 },
       { ...answer, replicaId: r2, neighbours: [] },
       { ...answer, replicaId: r3, alive: false, neighbours: [] },
     ],
-    standing: [{ id: larch.id, version: larch.version, deleted: false, lost: false }],
+    latestItems: [{ id: larch.id, version: larch.version, deleted: false, isLost: false }],
   };
 }
 
@@ -120,20 +120,20 @@ describe("the events panel", () => {
     const title = screen.getByRole("button", { name: "Events: switch panel" });
     act(() => title.focus());
     const crashes = [6, 7, 8].map((at) => done({ kind: "crash", replicaId: r1 }, seconds(at)));
-    await emit({ events: crashes, virtualNow: seconds(9), travelled: { end: seconds(9), fact: 0, branch: 0 } });
+    await emit({ events: crashes, virtualNow: seconds(9), extent: { end: seconds(9), lastSequence: 0, branch: 0 } });
     const list = within(await screen.findByRole("list", { name: "Events, newest first" }));
     expect(list.queryByText(/You are here/)).toBeNull();
     const body = screen.getByRole("region", { name: "Events panel" }).querySelector(".panel-body");
     if (body === null) throw new Error("The panel has no body.");
     Object.defineProperty(body, "clientHeight", { value: 100 });
     body.scrollTop = 300;
-    const fact = crashes[0]?.sequence ?? 0;
+    const lastSequence = crashes[0]?.sequence ?? 0;
     // Without layout, the marker is measured at the top of the panel, so nothing scrolls.
     await emit({
       events: [],
       virtualNow: seconds(6.5),
-      playing: false,
-      travelled: { end: seconds(9), fact, branch: 0 },
+      isPlaying: false,
+      extent: { end: seconds(9), lastSequence, branch: 0 },
     });
     const told = () => list.getAllByRole("listitem").map(({ textContent }) => textContent?.slice(0, 24));
     expect(told()).toEqual([
@@ -143,7 +143,7 @@ describe("the events panel", () => {
       expect.stringMatching(/^6.000 s/),
     ]);
     expect(title).toHaveFocus();
-    await emit({ virtualNow: seconds(9), travelled: { end: seconds(9), fact: 0, branch: 0 } });
+    await emit({ virtualNow: seconds(9), extent: { end: seconds(9), lastSequence: 0, branch: 0 } });
     expect(list.queryByText(/You are here/)).toBeNull();
     expect(body.scrollTop).toBe(0);
   });
@@ -223,7 +223,7 @@ describe("the settings panel", () => {
 
   it("shows why the cluster rejected a value", async () => {
     const problem = { field: "latency", message: "A latency must not be below 0.1 ms." };
-    const { user, network } = await opened({ answer: () => ({ taken: false, problem }) });
+    const { user, network } = await opened({ answer: () => ({ isAccepted: false, problem }) });
     const loss = network.getByRole("textbox", { name: "Packet loss" });
     await user.clear(loss);
     await user.type(loss, "3");

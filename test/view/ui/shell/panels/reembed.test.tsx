@@ -32,10 +32,10 @@ describe("the embedding model in the settings", () => {
     const names = () => screen.getAllByRole("button", { name: /^Change / }).map(({ textContent }) => textContent);
     expect(await screen.findByRole("button", { name: "Change west" })).toBeDefined();
     expect(names()).toEqual(["Change everybody", "Change west", "Change east"]);
-    await app.emit({ ...placed, embedding: { second: [c1], left: 42 } });
+    await app.emit({ ...placed, embedding: { secondModelClients: [c1], remainingItems: 42 } });
     expect(screen.getByText(/^c1 uses the second embedding model\. 42 items still/)).toBeDefined();
     expect(names()).toEqual(["Change everybody"]);
-    await app.emit({ ...placed, embedding: { second: [c1], left: 1 } });
+    await app.emit({ ...placed, embedding: { secondModelClients: [c1], remainingItems: 1 } });
     expect(screen.getByText(/ 1 item still has to be re-embedded\.$/)).toBeDefined();
   });
 

@@ -4,7 +4,7 @@ import { act, render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import type { ReactNode } from "react";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { clientId, type ReplicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { registerLoadedTable, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
@@ -58,21 +58,21 @@ const findHeadline = (name: string) => screen.findByRole("heading", { name });
 /** Opens a result, and checks that its page repeats the list's similarity. */
 async function openRank(rank: number): Promise<void> {
   const rows = await within(await screen.findByRole("list", { name: "Results" })).findAllByRole("button");
-  const row = present(rows.filter((one) => !one.hasAttribute("data-absent"))[rank - 1], "a result");
+  const row = assertDefined(rows.filter((one) => !one.hasAttribute("data-absent"))[rank - 1], "a result");
   const similarity = /similarity \S+/.exec(row.textContent)?.[0];
   await userEvent.click(row);
   await expectRow("result", `${similarity}, rank ${rank}`);
 }
 
 async function recompute({ session, store }: HeadlessPage, replicaId: ReplicaId): Promise<string> {
-  const query = present(store.getState().query.vector, "a query");
-  const { answers } = await session.ask("search", query, 100);
-  const { neighbours } = present(
+  const query = assertDefined(store.getState().query.vector, "a query");
+  const { answers } = await session.query("search", query, 100);
+  const { neighbours } = assertDefined(
     answers.find((one) => one.replicaId === replicaId),
     "an answer",
   );
   const at = neighbours.findIndex(({ id }) => id === JACKET.id);
-  const { values } = present(neighbours[at], "the jacket").item.embedding;
+  const { values } = assertDefined(neighbours[at], "the jacket").item.embedding;
   const dot = values.reduce((sum, value, dimension) => sum + value * (query[dimension] ?? 0), 0);
   return `similarity ${formatSimilarity(dot / Math.hypot(...query) / Math.hypot(...values))}, rank ${at + 1}`;
 }
@@ -91,7 +91,7 @@ it("explains the first result, until an outage takes the headline", async () => 
 
 it("shows the stale vector of a missing result above the current one", async () => {
   const page = await search(compileInputs(STALE_VECTOR));
-  const { runHash } = await page.session.ask("hashNow");
+  const { runHash } = await page.session.query("hashNow");
   await press(JACKET.name);
   await expectRow("result", `stale ${await recompute(page, r3)}`);
   await expectRow("latest", await recompute(page, r1));
@@ -100,7 +100,7 @@ it("shows the stale vector of a missing result above the current one", async () 
   await press("r1", "tab");
   await expectRow("result", await recompute(page, r1));
   expect(getRow("latest")).toBeNull();
-  expect(await page.session.ask("hashNow")).toMatchObject({ runHash });
+  expect(await page.session.query("hashNow")).toMatchObject({ runHash });
 });
 
 it("does not call a vector stale because of a price", async () => {
@@ -142,7 +142,7 @@ it("tells a vector of the other embedding model from a stale one", async () => {
   const actions = [CUT_OFF_R3, { at: "2100ms", do: "reembed", clients: ["c1", "c2"], perSecond: 500 }];
   await search(compileInputs({ ...QUIET, workload: { ...QUIET.workload, embedding: "letters" }, actions }), 1);
   await openRank(1);
-  const current = present(getRow("result")?.querySelector("b")?.textContent, "a similarity");
+  const current = assertDefined(getRow("result")?.querySelector("b")?.textContent, "a similarity");
   await press("r3", "tab");
   await findHeadline("The two models do not match.");
   await expectRow("latest", `With the query’s model similarity ${current}`);
@@ -191,7 +191,7 @@ it.each(["Write to it", "Compare the replicas"])("opens a merged result's shard 
   const page = await search(compileInputs({ shards: { count: 3, machines: 3 } }));
   await openRank(4);
   await findHeadline("Similar texts have similar vectors.");
-  const { id, shard } = present(page.store.getState().shardPreview?.neighbours[3], "a result");
+  const { id, shard } = assertDefined(page.store.getState().shardPreview?.neighbours[3], "a result");
   await press(button);
   expect(page.store.getState().shard).toBe(shard);
   if (button === "Write to it") expect(page.store.getState()).toMatchObject({ panel: "write", chosenItem: id });

@@ -33,11 +33,14 @@ const report: IndexReport = {
   k: 10,
   queries: 32,
   replicas: [
-    { replicaId: r1, alive: true, index: { living: 238, dead: 2, layers: [240, 15, 1] }, recall: 0.896_875 },
+    { replicaId: r1, alive: true, index: { liveNodes: 238, deadNodes: 2, layers: [240, 15, 1] }, recall: 0.896_875 },
     { replicaId: r2, alive: true, index: undefined, recall: 1 },
     { replicaId: r3, alive: false, index: undefined, recall: undefined },
   ],
-  converged: { replicas: [r1, r2], differing: [asked("p-001", "Larch trail shoe"), asked("p-009", "Wren tent")] },
+  converged: {
+    replicas: [r1, r2],
+    differingQueries: [asked("p-001", "Larch trail shoe"), asked("p-009", "Wren tent")],
+  },
 };
 
 const path: SearchPath = {
@@ -51,11 +54,11 @@ const path: SearchPath = {
     { layer: 0, id: "p-099", score: 0.6, isDead: true, from: undefined, checked: [] },
     { layer: 0, id: "p-007", score: 0.9, isDead: false, from: undefined, checked: [] },
   ],
-  looked: 57,
-  found: ["p-007", "p-012"],
+  scoredCount: 57,
+  foundIds: ["p-007", "p-012"],
 };
 
-const comparison: SearchComparison = { at: ZERO, k: 5, truth: [], answers: [], standing: [] };
+const comparison: SearchComparison = { at: ZERO, k: 5, trueNearest: [], answers: [], latestItems: [] };
 
 beforeAll(async () => {
   await import("../../../../../src/view/ui/shell/panels/search/HnswSearchPath.tsx");
@@ -171,7 +174,7 @@ describe("a query on which identical replicas disagree", () => {
 describe("building an index", () => {
   it("shows progress and can be cancelled", async () => {
     const app = await renderPanel({ beside: <StageCards />, frame: healthyTrio });
-    await app.emit({ indexing: { done: 3_200, total: 30_000, canCancel: true } });
+    await app.emit({ indexProgress: { done: 3_200, total: 30_000, canCancel: true } });
     const card = within(await screen.findByRole("region", { name: "Building search indexes" }));
     expect(card.getByText(/3,200 of 30,000/)).toBeVisible();
     expect(card.getByRole("progressbar", { name: "Items indexed" })).toHaveAttribute("value", "3200");
@@ -184,17 +187,17 @@ describe("building an index", () => {
 
   it("offers an undoable switch to exact search for the open run", async () => {
     const app = await renderPanel({ beside: <StageCards />, frame: indexed() });
-    await app.emit({ indexing: { done: 1, total: 10_000, canCancel: false } });
+    await app.emit({ indexProgress: { done: 1, total: 10_000, canCancel: false } });
     const card = within(await screen.findByRole("region", { name: "Building search indexes" }));
     await app.user.click(card.getByRole("button", { name: "Use exact search" }));
     expect(app.session.commands).toEqual([{ kind: "setSearchIndex", index: undefined }]);
-    await app.emit({ indexing: undefined });
+    await app.emit({ indexProgress: undefined });
     expect(screen.getByText(/^Indexing was cancelled\. Every replica now uses exact search/)).toBeVisible();
     expect(screen.getByRole("button", { name: "Undo" })).toBeVisible();
     // A run that is still opening has its own Cancel button.
     await app.emit({
-      indexing: { done: 1, total: 10_000, canCancel: true },
-      opening: { reached: seconds(1), end: seconds(5) },
+      indexProgress: { done: 1, total: 10_000, canCancel: true },
+      loadProgress: { reachedAt: seconds(1), end: seconds(5) },
     });
     const other = await screen.findByRole("region", { name: "Building search indexes" });
     expect(within(other).queryByRole("button")).toBeNull();

@@ -2,7 +2,7 @@
 
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { loadWordTable } from "../../../../../src/data/wordVectors/wordTable.ts";
@@ -43,25 +43,25 @@ function found(id: string, priceCents: number, index = 1): JudgedNeighbour {
 
 /** r2 lacks the Downpour jacket, and has an old price of another one. */
 function twoOnTheirWay(): SearchComparison {
-  const truth = [
+  const trueNearest = [
     found("Hearth jacket", 19_900),
     found("Downpour jacket", 17_900, 7),
     found("Cloudburst jacket", 20_590, 8),
   ];
-  const behind = { entries: 2, queued: 2 };
+  const lag = { entries: 2, queued: 2 };
   const old = [found("Hearth jacket", 19_900), found("Cloudburst jacket", 22_900), found("Ember jacket", 13_990)];
   const answer = { alive: true, vectorCount: 240 };
   return {
     at: seconds(5),
     k: 3,
-    truth,
+    trueNearest,
     answers: [
-      { ...answer, replicaId: r1, neighbours: truth },
-      { ...answer, replicaId: r2, neighbours: old, behind },
-      { ...answer, replicaId: r3, neighbours: truth },
+      { ...answer, replicaId: r1, neighbours: trueNearest },
+      { ...answer, replicaId: r2, neighbours: old, lag },
+      { ...answer, replicaId: r3, neighbours: trueNearest },
     ],
-    standing: [...truth, found("Ember jacket", 13_990)].map(({ id, version, item: { payload } }) => ({
-      ...{ id, version, payload, deleted: false, lost: false },
+    latestItems: [...trueNearest, found("Ember jacket", 13_990)].map(({ id, version, item: { payload } }) => ({
+      ...{ id, version, payload, deleted: false, isLost: false },
     })),
   };
 }
@@ -117,7 +117,13 @@ describe("the search preview", () => {
       [r1, c1],
       [r2, r3, c2, c3],
     ];
-    const frame = { ...healthyTrio, groups, cuts: cutsBetween(groups), playing: true, playbackRate: 0.05 };
+    const frame = {
+      ...healthyTrio,
+      groups,
+      disconnectedLinks: cutsBetween(groups),
+      isPlaying: true,
+      playbackRate: 0.05,
+    };
     const { user, session } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     expect(words().getByText(/r1/, { selector: ".steps-sentence" })).toBeVisible();
     await user.keyboard("/");
@@ -202,13 +208,13 @@ describe("the search preview", () => {
     );
     await run.seek(seconds(6));
     const frame = await run.pull();
-    const vector = present(createTextQuery(frame.config.workload, "teal kayak").vector, "a query");
-    const comparison = await run.ask("search", vector, 5);
+    const vector = assertDefined(createTextQuery(frame.config.workload, "teal kayak").vector, "a query");
+    const comparison = await run.query("search", vector, 5);
     const { store, emit } = await renderApp({ frame, shows: "plain", comparison });
     const search = { page: "results" as const, clientId: c2, sent: { clientId: c2, label: "", at: seconds(5) } };
     act(() => store.patchState({ panel: "search", panelMode: "open", query: usual }));
     expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
-    const item = present(comparison.truth[0], "the order").item;
+    const item = assertDefined(comparison.trueNearest[0], "the order").item;
     act(() => store.patchState({ search: { page: "options" } }));
     expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent("r2: 1 at risk");
     expect(getPanel().queryByText(/lost|permanent/)).toBeNull();
@@ -268,7 +274,7 @@ describe("the search preview", () => {
     const now = twoOnTheirWay();
     const neighbours = now.answers[1]?.neighbours ?? [];
     const comparison = { ...now, answers: now.answers.map((one) => ({ ...one, neighbours })) };
-    const { user } = await renderApp({ frame: { ...healthyTrio, playing: true }, shows: "plain", comparison });
+    const { user } = await renderApp({ frame: { ...healthyTrio, isPlaying: true }, shows: "plain", comparison });
     await user.keyboard("/");
     await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     expect(await getPanel().findByRole("table")).toBeVisible();

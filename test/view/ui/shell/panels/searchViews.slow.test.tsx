@@ -49,22 +49,22 @@ function aComparison(): SearchComparison {
   return {
     at: seconds(5),
     k: 3,
-    truth: neighbours("p-1", "p-2", "p-3"),
+    trueNearest: neighbours("p-1", "p-2", "p-3"),
     answers: [
       { ...answer, replicaId: r1, neighbours: neighbours("p-1", "p-2", "p-3") },
       { ...answer, replicaId: r2, neighbours: neighbours("p-1", "p-3", "p-4") },
       { ...answer, replicaId: r3, neighbours: neighbours("p-1", "p-2", "p-3") },
     ],
-    standing: items.map(({ id, version }) => ({ id, version, deleted: id === "p-4", lost: false })),
+    latestItems: items.map(({ id, version }) => ({ id, version, deleted: id === "p-4", isLost: false })),
   };
 }
 
 function someHoldings(rows: Readonly<Record<number, readonly ReplicaItemState[]>>, down?: ReplicaId): Holdings {
   return {
     at: seconds(5),
-    known: { epoch: 3, revision: 4 },
+    cursor: { epoch: 3, revision: 4 },
     size: items.length,
-    news: {
+    updates: {
       positions: Uint32Array.from(items.keys()),
       ids: items.map(({ id }) => id),
       payloads: items.map(({ payload }) => payload),
@@ -72,13 +72,13 @@ function someHoldings(rows: Readonly<Record<number, readonly ReplicaItemState[]>
       dimension: 3,
       areReembedded: [],
     },
-    truth: Uint8Array.from([1, 1, 1, 2]),
+    acknowledgedStates: Uint8Array.from([1, 1, 1, 2]),
     replicas: [r1, r2, r3].map((replicaId) => {
       const own = rows[replicaId] ?? [];
       return {
         replicaId,
         alive: replicaId !== down,
-        standings: Uint8Array.from(own, (holding) => REPLICA_ITEM_STATES.indexOf(holding)),
+        itemStates: Uint8Array.from(own, (holding) => REPLICA_ITEM_STATES.indexOf(holding)),
       };
     }),
   };
@@ -178,7 +178,7 @@ describe("searching as a client", () => {
           sentTo: [r1],
           coordinator: r1,
           parts: [r1, r3].map((replicaId) => ({ replicaId, logEnd: version, applied: version })),
-          wanted: 2,
+          quorumSize: 2,
           waitedFor: undefined,
           answeredBy: r3,
           appliedTo: version,
@@ -307,7 +307,7 @@ describe("the map", () => {
     expect(screen.getByRole("button", { name: "r2’s map: 3 wrong" })).toBeVisible();
     expect(screen.getByRole("button", { name: "r1’s map: up to date" })).toBeVisible();
     expect(screen.queryByRole("img", { name: "Partition" })).toBeNull();
-    await emit({ groups: [[r1], [r2, r3]], cuts: cutsBetween([[r1], [r2, r3]]) });
+    await emit({ groups: [[r1], [r2, r3]], disconnectedLinks: cutsBetween([[r1], [r2, r3]]) });
     expect(screen.getByRole("img", { name: "Partition" })).toBeVisible();
     expect(screen.getByRole("list", { name: "Side 2 of the partition" })).toBeInTheDocument();
   });

@@ -1,7 +1,7 @@
 // The search panel of a sharded cluster lists only the visible query's results, with the replicas' own similarities.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
@@ -38,9 +38,9 @@ async function previewDeadShard() {
   const run = createMonitoredShardedRun(config, datasetByName("products"));
   run.runUntil(seconds(1));
   const items = run.shards.flatMap(({ state }) => [
-    ...(mirrorOf(present(state.members[0], "r1"))?.items.values() ?? []),
+    ...(mirrorOf(assertDefined(state.members[0], "r1"))?.items.values() ?? []),
   ]);
-  const like = present(items[0], "an item");
+  const like = assertDefined(items[0], "an item");
   for (const machine of [1, 2, 3]) runAfter(run, 1, { kind: "crash", replicaId: replicaId(machine) });
   runAfter(run, 3);
   const hosts = run.shards.map(() => new InlineHost());
@@ -50,7 +50,7 @@ async function previewDeadShard() {
     { ...compileInputs({}), config },
     run,
   );
-  const app = await renderApp({ frame: { ...captureShardedFrame(run), playing: false }, shows: "plain" });
+  const app = await renderApp({ frame: { ...captureShardedFrame(run), isPlaying: false }, shows: "plain" });
   Object.assign(app.session.answers, { shardSearch, mergedItems });
   act(() => app.store.getState().chooseQuery(createSimilarItemsQuery(like)));
   await app.user.keyboard("/");
@@ -65,7 +65,7 @@ it("shows what a dead shard costs, and the same rows for a sent search", async (
   expect(rows[0]).toContain("missing from A: no reply");
   expect(rows.filter((row) => /€.*shard [B-F]/.test(row))).toHaveLength(5);
   for (const row of rows) {
-    const { embedding } = present(
+    const { embedding } = assertDefined(
       items.find(({ payload }) => row.startsWith(payload.name)),
       row,
     );
@@ -78,7 +78,7 @@ it("shows what a dead shard costs, and the same rows for a sent search", async (
   expect(session.commands).toEqual([]);
 
   const { search, query } = store.getState();
-  const sent = { clientId: present(search.clientId, "a client"), at: run.at, label: query.label };
+  const sent = { clientId: assertDefined(search.clientId, "a client"), at: run.at, label: query.label };
   runAfter(run, 3, { kind: "search", client: sent.clientId, values, k: 5 });
   await emit(captureShardedFrame(run));
   act(() => store.getState().chooseSentSearch(sent));
@@ -98,11 +98,11 @@ it("never lists the results of a recent search or of the previous query", async 
   const { items, session, store, user } = await previewDeadShard();
   const rows = listRows();
   await user.click(screen.getByRole("button", { name: "Options" }));
-  await user.click(present(screen.getAllByRole("button", { name: /^Client c\d, / })[0], "a recent search"));
+  await user.click(assertDefined(screen.getAllByRole("button", { name: /^Client c\d, / })[0], "a recent search"));
   await user.click(screen.getByRole("button", { name: "Back to the results" }));
   expect(listRows()).toEqual(rows);
   session.answers.shardSearch = () => new Promise(() => undefined);
-  act(() => store.getState().chooseQuery(createSimilarItemsQuery(present(items[1], "another item"))));
+  act(() => store.getState().chooseQuery(createSimilarItemsQuery(assertDefined(items[1], "another item"))));
   expect(screen.queryByRole("list", { name: "Results" })).toBeNull();
 });
 

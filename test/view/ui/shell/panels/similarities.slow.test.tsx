@@ -2,7 +2,7 @@
 import { act, render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { sendSearch, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
@@ -36,18 +36,20 @@ async function openPanel(cluster: object) {
       <Panel />
     </AppContext>,
   );
-  const items = await page.session.ask("items");
+  const items = await page.session.query("items");
   const readCopy = async (name: string | null | undefined, replica: number) => {
-    const { id } = present(
+    const { id } = assertDefined(
       items.find(({ payload }) => payload.name === name),
       "the item",
     );
-    const copies = await page.session.ask("itemCopies", id);
-    const { embedding, payload } = present(
+    const copies = await page.session.query("itemCopies", id);
+    const { embedding, payload } = assertDefined(
       copies.find((copy) => copy.replicaId === replicaId(replica))?.searchable,
       "its copy",
     );
-    const similarity = cosine(present(page.store.getState().query.vector, "the query"), embedding.values).toFixed(2);
+    const similarity = cosine(assertDefined(page.store.getState().query.vector, "the query"), embedding.values).toFixed(
+      2,
+    );
     return { similarity, price: formatProductValue(payload) };
   };
   /** A missing result has the similarity of the latest version, which r1 holds. */
@@ -100,7 +102,7 @@ it("shows an earlier search under its own query, even if another was sent at the
   await expectResultsOf(3, 5);
   await userEvent.click(screen.getByRole("button", { name: "Ranks and options" }));
   await userEvent.click(
-    present((await screen.findAllByRole("button", { name: "c3 at 2.000 s" }))[1], "the older search"),
+    assertDefined((await screen.findAllByRole("button", { name: "c3 at 2.000 s" }))[1], "the older search"),
   );
   await waitFor(() => expect(screen.getByRole("textbox")).toHaveValue("warm jacket for rain"));
   await expectResultsOf(3, 6);

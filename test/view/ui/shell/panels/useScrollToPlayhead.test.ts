@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { computeScrollTop, hasUserSeeked } from "../../../../../src/view/ui/shell/panels/events/useScrollToPlayhead.ts";
 
-const at = (now: number, playing = false) => ({ now, playing, isBack: true });
+const at = (now: number, isPlaying = false) => ({ now, isPlaying, isRewound: true });
 
 describe("the feed follows the playhead", () => {
   it("treats moving backwards, or moving while paused, as a seek", () => {

@@ -11,17 +11,17 @@ import type { RenderedPart, RenderOptions } from "../../../../support/renderPart
 import { anItemWrite, anUnwrittenItem, LARCH } from "../../../../support/writePanel.ts";
 
 const colourConfig = { ...aConfig(3), workload: { ...aConfig(3).workload, dataset: "colours" as const } };
-const followed = anUnwrittenItem();
+const followedItem = anUnwrittenItem();
 const button = (name: string): HTMLElement => screen.getByRole("button", { name });
 const field = (name: string): HTMLElement => screen.getByRole("textbox", { name });
 
 async function opened(options: RenderOptions = {}): Promise<RenderedPart> {
   const app = await renderPanel({ shows: "plain", ...options });
   act(() => {
-    app.store.patchState({ chosenItem: followed.id });
+    app.store.patchState({ chosenItem: followedItem.id });
     app.store.getState().openWritePanel();
   });
-  await app.emit({ followed });
+  await app.emit({ followedItem });
   await screen.findByRole("button", { name: "Read" });
   return app;
 }
@@ -32,7 +32,7 @@ it("writes a new price from the selected client each time, and keeps the vector"
   await user.click(button("Write price"));
   await user.click(button("c1"));
   await user.click(button("Write price"));
-  const values = followed.latest?.embedding.values;
+  const values = followedItem.latest?.embedding.values;
   expect(session.commands).toMatchObject([
     { client: c2, draft: { id: "p-001", values, payload: { ...LARCH, priceCents: 14_900 } } },
     { client: c1, draft: { payload: { priceCents: 9_900 } } },
@@ -78,7 +78,7 @@ it("names every wrong field of a new product, which needs only a name and is the
 
 it("shows the cluster's rejection beside the field", async () => {
   const problem = { field: "vector", message: "The vector has length zero." };
-  const { user } = await opened({ answer: () => ({ taken: false, problem }) });
+  const { user } = await opened({ answer: () => ({ isAccepted: false, problem }) });
   await user.click(button("Rewrite text"));
   await user.click(button("Send write"));
   await waitFor(() => expect(field("Name")).toHaveAccessibleDescription(problem.message));
@@ -111,7 +111,7 @@ it.each([
     ...leaderlessTrouble,
     clients: healthyTrio.clients,
     config: aConfig(3, { mode: "leaderless" }),
-    followed,
+    followedItem,
   });
   await user.click(screen.getByRole("switch", { name }));
   expect(session.commands).toMatchObject([{ kind: "setLeaderless", settings }]);
@@ -152,11 +152,11 @@ it("updates a receipt as the write replicates, and offers a retry if the outcome
     outcome: "pending",
     redirects: 1,
     version: { term: term(3), logIndex: logIndex(42) },
-    copies: [r1, r2],
+    storedOn: [r1, r2],
     rolledBack: [],
     latency: undefined,
   };
-  await emit({ receipts: [receipt], followed: { ...followed, operations: [anItemWrite()] } });
+  await emit({ receipts: [receipt], followedItem: { ...followedItem, operations: [anItemWrite()] } });
   await user.click(screen.getByText("waiting, on 2 of 3"));
   expect(
     screen.getByText("pending, redirected once · entry 42 of term 3 · on 2 of 3 replicas, r3 pending"),
@@ -169,7 +169,7 @@ it("updates a receipt as the write replicates, and offers a retry if the outcome
   await emit({ receipts: [{ ...receipt, outcome: "unknown", predatesRestore: true }] });
   expect(screen.getByText(/restored since, so this write cannot be retried/)).toBeVisible();
   expect(screen.queryByRole("button", { name: /^Retry/ })).toBeNull();
-  await emit({ receipts: [{ ...receipt, outcome: "lost", copies: [], rolledBack: [r1, r2] }] });
+  await emit({ receipts: [{ ...receipt, outcome: "lost", storedOn: [], rolledBack: [r1, r2] }] });
   expect(screen.getByText(/^acknowledged, then lost, redirected once/)).toBeVisible();
   expect(screen.getByText(/rolled back on r1 and r2/)).toBeVisible();
   // A leaderless cluster has no log with which to deduplicate a retry.
@@ -185,6 +185,6 @@ it("updates a receipt as the write replicates, and offers a retry if the outcome
   expect(screen.queryByRole("button", { name: /same request id/ })).toBeNull();
   const stamp = { at: seconds(5), coordinator: r1, life: seconds(0), count: 1 };
   const version = { term: term(0), logIndex: logIndex(0), stamp };
-  await emit({ receipts: [{ ...receipt, version, outcome: "lost", copies: [r2, r3] }] });
+  await emit({ receipts: [{ ...receipt, version, outcome: "lost", storedOn: [r2, r3] }] });
   expect(screen.getByText(/back on 2 of 3 replicas$/)).toBeVisible();
 });

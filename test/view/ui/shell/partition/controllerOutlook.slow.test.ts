@@ -1,6 +1,6 @@
 // Checks the partition dialog's predictions for a cluster with a controller against real runs.
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { type Address, CONTROLLER, clientId, clientIds } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
@@ -36,7 +36,7 @@ function checkPartition(config: RunConfig, groups: readonly (readonly Address[])
   run.storyAfter(millis(1));
   const { replicas, controller } = run.store.getState();
   const sentences = groups.map((group) =>
-    describeControlledSide(group, groups, config.cluster, replicas, present(controller, "the controller")),
+    describeControlledSide(group, groups, config.cluster, replicas, assertDefined(controller, "the controller")),
   );
   run.give({ kind: "partition", groups });
   const readCommits = () =>

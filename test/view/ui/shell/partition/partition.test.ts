@@ -1,7 +1,7 @@
 // Tests the partition dialog's presets and its description of what each side can do.
 
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { clientId, clientIds, isClient, replicaId, replicaIds } from "../../../../../src/base/ids.ts";
 import { DEFAULT_LEADERLESS } from "../../../../../src/model/protocol/leaderless/leaderless.ts";
 import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
@@ -62,17 +62,17 @@ it("bases the presets on a running replica while the leader is down", () => {
 it.each([3, 4, 5, 7, 9])("“Halves” leaves any leader of %i replicas with a client and without a majority", (total) => {
   const clients = clientIds(3).map((id, at) => ({
     clientId: id,
-    home: replicaId(at + 1),
+    homeReplica: replicaId(at + 1),
     strandedAt: undefined,
-    missed: undefined,
+    missedWrite: undefined,
   }));
   for (const leader of replicaIds(total)) {
     const replicas = replicaIds(total).map((id) => ({
-      ...present(trio[id === leader ? 0 : 1], "a replica"),
+      ...assertDefined(trio[id === leader ? 0 : 1], "a replica"),
       replicaId: id,
     }));
     const halves = buildPartitionPresets({ replicas, clients }).find(({ name }) => name === "Halves");
-    const [small = [], large = []] = sidesToGroups(present(halves, "the preset").sides);
+    const [small = [], large = []] = sidesToGroups(assertDefined(halves, "the preset").sides);
     expect(small).toContain(leader);
     expect(small.filter((address) => !isClient(address))).toHaveLength(Math.floor(total / 2));
     expect([small, large].map((side) => side.filter(isClient).length)).toEqual([1, 2]);

@@ -38,7 +38,7 @@ it.each([3, 4, 5])("agrees with the quorum rules on every side of %i replicas", 
   for (const settings of Object.values(listSettings(size)).flat()) {
     const cluster = buildCluster(size, settings);
     const [rules, summaries] = [quorumRulesOf(cluster), summarize(cluster)];
-    const copies = buildReplicas(cluster).map((one) => ({
+    const replicas = buildReplicas(cluster).map((one) => ({
       ...one,
       machine: one.replicaId,
       membership: "voter" as const,
@@ -52,7 +52,7 @@ it.each([3, 4, 5])("agrees with the quorum rules on every side of %i replicas", 
           writes: /can write|and acknowledge writes|still acknowledges/.test(sentence),
           elects: /can elect/.test(sentence),
           searches: /can (write and )?search/.test(sentence),
-          shards: findWritableShards(cluster, [{ copies }], side),
+          shards: findWritableShards(cluster, [{ replicas }], side),
         },
         `${sentence} ${JSON.stringify(settings)}`,
       ).toEqual({

@@ -3,7 +3,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { millis, toMillis } from "../../../../../src/base/units.ts";
 import { regionRoundTrips, roundTrip } from "../../../../../src/model/protocol/network/roundTrips.ts";
@@ -35,7 +35,7 @@ describe("the dialog for regions", () => {
     );
     await app.user.click(dialog.getByRole("button", { name: "Start" }));
     await waitFor(() => expect(app.session.opened).toHaveLength(1));
-    const { config } = present(app.session.opened[0], "the run that was opened").inputs;
+    const { config } = assertDefined(app.session.opened[0], "the run that was opened").inputs;
     expect(config.cluster.regions.map(({ name }) => name)).toEqual(["Virginia", "Ireland", "Singapore"]);
     expect(config.cluster.initialLeader).toBe(1);
     expect(config.cluster.electionTimeout).toEqual({ min: millis(1_200), max: millis(2_400) });
@@ -45,7 +45,9 @@ describe("the dialog for regions", () => {
   it("selects a preset on a click anywhere in its row", async () => {
     const dialog = await openDialog(await renderDialogs({ beside: <SidePanel /> }));
     const two = dialog.getByRole("button", { name: /^Two regions ?Virginia/ });
-    await userEvent.click(present(within(present(two.closest("tr"), "its row")).getAllByRole("cell")[0], "a cell"));
+    await userEvent.click(
+      assertDefined(within(assertDefined(two.closest("tr"), "its row")).getAllByRole("cell")[0], "a cell"),
+    );
     expect(two).toHaveAttribute("aria-pressed", "true");
     expect(dialog.getByRole("button", { name: /^No regions/ })).toHaveAttribute("aria-pressed", "false");
   });
@@ -79,7 +81,7 @@ describe("the dialog for regions", () => {
     expect(dialog.getByRole("status")).toHaveTextContent("Without Tokyo, no write can be acknowledged.");
     await app.user.click(dialog.getByRole("button", { name: "Start" }));
     await waitFor(() => expect(app.session.opened).toHaveLength(1));
-    const { cluster, network } = present(app.session.opened[0], "the run that was opened").inputs.config;
+    const { cluster, network } = assertDefined(app.session.opened[0], "the run that was opened").inputs.config;
     expect(cluster.regions.map(({ replicas }) => replicas)).toEqual([
       [1, 2],
       [3, 4, 5],

@@ -1,14 +1,14 @@
 // Tests the Regions dialog, and that the run it starts matches its preview.
 import { render, screen } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../../../src/base/ids.ts";
 import { millis } from "../../../../../src/base/units.ts";
 import { runToScenario, scenarioToInputs } from "../../../../../src/data/scenarios/exportScenario.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
-import { AWS_REGIONS, pingBetween } from "../../../../../src/view/ui/shell/regions/awsRoundTrips.ts";
+import { AWS_REGIONS, measuredRoundTripMs } from "../../../../../src/view/ui/shell/regions/awsRoundTrips.ts";
 import { PresetTable } from "../../../../../src/view/ui/shell/regions/PresetTable.tsx";
 import {
   applyRegionDraft,
@@ -28,7 +28,9 @@ describe("the dialog for regions", () => {
     [{ mode: "quorum" }, /writes resume after about 1.2 s to 2.4 s$/],
     [{ mode: "leaderless" }, /writes continue$/],
   ])("says what a region's failure costs with %j", (cluster, text) => {
-    render(<PresetTable config={compileInputs({ cluster }).config} planned={undefined} onChoose={() => undefined} />);
+    render(
+      <PresetTable config={compileInputs({ cluster }).config} plannedConfig={undefined} onChoose={() => undefined} />,
+    );
     expect(screen.getByRole("row", { name: /^Three regions Virginia 1/ })).toHaveTextContent(text);
   });
 });
@@ -70,13 +72,15 @@ describe("a run in regions", () => {
     { rows: [8, 1], clients: 3 },
     { rows: [1, 2, 1, 2, 3], clients: 5 },
   ])("has a client in each region, with $rows replicas", ({ rows, clients }) => {
-    const draft = createRegionDraft(...rows.map((count, at) => [present(AWS_REGIONS[at], "a place"), count] as const));
+    const draft = createRegionDraft(
+      ...rows.map((count, at) => [assertDefined(AWS_REGIONS[at], "a place"), count] as const),
+    );
     const run = applyRegionDraft(defaultRun(7), draft);
     const { regions, replicaCount } = run.cluster;
     expect(regions.map(({ replicas }) => replicas.length)).toEqual(rows);
     expect(new Set(regions.flatMap(({ replicas }) => replicas))).toEqual(new Set(replicaIds(replicaCount)));
     expect(run.workload.clients).toBe(clients);
-    const homes = new InlineRun(run, tinyDataset).state.clients.map(({ home }) => home);
+    const homes = new InlineRun(run, tinyDataset).state.clients.map(({ homeReplica }) => homeReplica);
     for (const { name, replicas } of regions)
       expect(
         homes.some((home) => replicas.includes(home)),
@@ -94,10 +98,10 @@ describe("the measured round trips", () => {
   it("are symmetric and cover every pair of regions", () => {
     for (const [at, one] of AWS_REGIONS.entries()) {
       for (const other of AWS_REGIONS.slice(at + 1)) {
-        expect(pingBetween(one, other), `${one} and ${other}`).toBeGreaterThan(20);
-        expect(pingBetween(other, one)).toBe(pingBetween(one, other));
+        expect(measuredRoundTripMs(one, other), `${one} and ${other}`).toBeGreaterThan(20);
+        expect(measuredRoundTripMs(other, one)).toBe(measuredRoundTripMs(one, other));
       }
     }
-    expect(pingBetween("Virginia", "Atlantis")).toBeUndefined();
+    expect(measuredRoundTripMs("Virginia", "Atlantis")).toBeUndefined();
   });
 });

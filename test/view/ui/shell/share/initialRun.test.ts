@@ -68,7 +68,7 @@ describe("the initial run", () => {
     const page = await aPageThatBeginsWith(first);
     const opened = vi.spyOn(page.session, "open");
     await openInitialRun(page, first, () => Promise.reject(new Error("the usual run is not asked for")));
-    expect((await page.session.ask("hashNow")).runHash).toBe(content.place.hash);
+    expect((await page.session.query("hashNow")).runHash).toBe(content.moment.hash);
     expect(page.store.getState().notice?.text).toMatch(/It matches the original exactly/);
     // Only the link's run was opened, so there is nothing to undo.
     expect(opened.mock.calls.map(([inputs]) => inputs.config)).toEqual([content.inputs.config]);
@@ -165,7 +165,7 @@ describe("the initial run", () => {
     const keeper = await RunSaver.open(page, true, createBrowserPlatform());
     await keeper.autosave();
     const first = present(await resolveInitialRun(nowhere));
-    expect(first).toMatchObject({ kind: "former", content: { place: content.place } });
+    expect(first).toMatchObject({ kind: "former", content: { moment: content.moment } });
     const before = await keeper.runs.get(keeper.tab);
 
     const reloaded = await aPageThatBeginsWith(first);
@@ -247,7 +247,7 @@ describe("back and forward in the browser", () => {
     // Otherwise autosaves would continue in this worker's next test files, and loop forever on their fake timers.
     onTestFinished(() => keeper.stop());
     const shows = (content: typeof story) =>
-      vi.waitFor(async () => expect((await page.session.ask("hashNow")).runHash).toBe(content.place.hash));
+      vi.waitFor(async () => expect((await page.session.query("hashNow")).runHash).toBe(content.moment.hash));
     await vi.waitFor(async () => expect(await keeper.runs.get(keeper.tab)).toMatchObject({ actions: 1 }));
     browser.follow(`#${linkFragment(linked)}`);
     await shows(linked);

@@ -61,9 +61,9 @@ describe("a shared run", () => {
         await here.session.open(defaultInputs(), seconds(2));
         for (const done of actions) await perform(here, done);
         const { content } = await pauseAndCaptureRun(here);
-        expect(content.place).toEqual(await placeOf(here));
+        expect(content.moment).toEqual(await placeOf(here));
         const opened = await openRunContent(there, sent(content), false);
-        expect(await placeOf(there)).toEqual(content.place);
+        expect(await placeOf(there)).toEqual(content.moment);
         expect(opened).toEqual({ isOpen: true, hash: "same" });
       }),
       { numRuns: caseCount(25, 3) },
@@ -117,17 +117,17 @@ describe("a shared run", () => {
       `Opened a shared run at 2.000 s. It was made with an older model (version 1, now ${MODEL_VERSION}) and has no run hash, so it cannot be compared with the original.`,
     );
     const page = await aPage();
-    const changed = { ...content, place: { ...content.place, hash: "0123456789abcdef" } };
+    const changed = { ...content, moment: { ...content.moment, hash: "0123456789abcdef" } };
     expect(await openRunContent(page, changed, false)).toEqual({ isOpen: true, hash: "other" });
   });
 
   it("opens at the shared time even if an older model counted more events", async () => {
     const { content } = await pauseAndCaptureRun(await aPage());
-    const { place } = content;
+    const { moment } = content;
     const page = await aPage();
-    const made = { ...content, place: { ...place, events: (place.events ?? 0) + 500, hash: "0123456789abcdef" } };
+    const made = { ...content, moment: { ...moment, events: (moment.events ?? 0) + 500, hash: "0123456789abcdef" } };
     expect(await openRunContent(page, made, false)).toEqual({ isOpen: true, hash: "other" });
-    expect(await placeOf(page)).toEqual(place);
+    expect(await placeOf(page)).toEqual(moment);
   });
 });
 

@@ -25,7 +25,7 @@ function aTab(): RunSaverPlatform {
   return {
     storage: { getItem: (key) => stored.get(key) ?? null, setItem: (key, value) => void stored.set(key, value) },
     locks: undefined,
-    askToKeep: () => Promise.resolve(true),
+    requestPersistence: () => Promise.resolve(true),
     freshId: () => {
       tabs += 1;
       return `tab-${tabs}`;
@@ -50,11 +50,11 @@ describe("RunSaver", () => {
     const reloaded = await createHeadlessPage();
     const again = await RunSaver.open(reloaded, true, tab);
     expect(again.tab).toBe(saver.tab);
-    const found = await again.read(again.tab);
-    expect(found.place).toEqual(content.place);
+    const found = await again.load(again.tab);
+    expect(found.moment).toEqual(content.moment);
     expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, hash: "same" });
     // The open run is not listed among the saved runs.
-    expect((await again.others()).map(({ id }) => id)).not.toContain(again.tab);
+    expect((await again.listOtherRuns()).map(({ id }) => id)).not.toContain(again.tab);
   });
 
   it("restores a rewound run together with its later history", async () => {
@@ -68,10 +68,10 @@ describe("RunSaver", () => {
     await saver.autosave();
 
     const reloaded = await createHeadlessPage();
-    const found = await (await RunSaver.open(reloaded, true, tab)).read(saver.tab);
+    const found = await (await RunSaver.open(reloaded, true, tab)).load(saver.tab);
     expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, hash: "same" });
     expect((await pauseAndCaptureRun(reloaded)).content).toEqual(content);
-    expect(reloaded.frames.latest).toMatchObject({ virtualNow: seconds(3), travelled: { end: seconds(8) } });
+    expect(reloaded.frames.latest).toMatchObject({ virtualNow: seconds(3), extent: { end: seconds(8) } });
   });
 
   it("keeps the user's run as the tab's autosave while a run of the drill is open", async () => {
@@ -79,7 +79,7 @@ describe("RunSaver", () => {
     const saver = await RunSaver.open(page, true, aTab());
     await crash(page);
     await saver.autosave();
-    const own = await saver.read(saver.tab);
+    const own = await saver.load(saver.tab);
     const inputs = { ...own.inputs, commands: [] };
     await startLesson(page, {
       inputs,
@@ -92,7 +92,7 @@ describe("RunSaver", () => {
     });
     await pauseAndCaptureRun(page);
     await saver.autosave();
-    expect(await saver.read(saver.tab)).toEqual(own);
+    expect(await saver.load(saver.tab)).toEqual(own);
   });
 
   it("keeps a changed run's autosave when another run replaces it", async () => {
@@ -107,7 +107,7 @@ describe("RunSaver", () => {
     expect(saver.tab).not.toBe(first);
     expect(await saver.runs.get(first)).toMatchObject({ seed: 47, actions: 1 });
     expect(await saver.runs.get(saver.tab)).toMatchObject({ seed: 8, actions: 0 });
-    expect((await saver.others()).map(({ id }) => id)).toContain(first);
+    expect((await saver.listOtherRuns()).map(({ id }) => id)).toContain(first);
   });
 
   it("backs up the run that a lesson replaces, even if it is unchanged", async () => {
@@ -121,7 +121,7 @@ describe("RunSaver", () => {
     await startLesson(page, builtInToLoadedScenario(found.value));
     await pauseAndCaptureRun(page);
     await saver.autosave();
-    const kept = (await saver.others()).filter(({ name }) => name.endsWith("before the lessons"));
+    const kept = (await saver.listOtherRuns()).filter(({ name }) => name.endsWith("before the lessons"));
     expect(kept).toHaveLength(1);
     expect(kept[0]?.at).toBe(at);
 
@@ -134,23 +134,23 @@ describe("RunSaver", () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, false, aTab());
     await saver.saveAs("For Monday");
-    const named = (await saver.others()).find(({ name }) => name === "For Monday");
+    const named = (await saver.listOtherRuns()).find(({ name }) => name === "For Monday");
     expect(named).toMatchObject({ kind: "named", seed: 47, actions: 0 });
-    await expect(saver.read("nobody")).rejects.toThrow("That run is no longer saved.");
+    await expect(saver.load("nobody")).rejects.toThrow("That run is no longer saved.");
     const kept = await saver.runs.get(named?.id ?? "");
     if (kept === undefined) throw new Error("the run was to be kept");
     await saver.runs.put({ ...kept, text: kept.text.slice(0, -5) });
-    await expect(saver.read(kept.id)).rejects.toThrow("That run cannot be opened. Its contents cannot be read.");
+    await expect(saver.load(kept.id)).rejects.toThrow("That run cannot be opened. Its contents cannot be read.");
   });
 
   it("requests persistent storage once, and warns if it is refused", async () => {
     const page = await createHeadlessPage();
     let asked = 0;
-    const askToKeep = () => {
+    const requestPersistence = () => {
       asked += 1;
       return Promise.resolve(false);
     };
-    const saver = await RunSaver.open(page, false, { ...aTab(), askToKeep });
+    const saver = await RunSaver.open(page, false, { ...aTab(), requestPersistence });
     await saver.saveAs("For Monday");
     expect(page.store.getState().notice?.text).toContain("The browser may delete it to free up space");
     await saver.saveAs("For Tuesday");

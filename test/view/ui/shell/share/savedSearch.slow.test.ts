@@ -1,7 +1,7 @@
 // A link or an autosave restores the query and the search panel, and leaves the run as it was.
 
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { clientId } from "../../../../../src/base/ids.ts";
 import type { RunContent } from "../../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
@@ -51,7 +51,7 @@ it("restores the example, a typed query and an emptied field, with the page, rep
 
 it("restores a result's page and its mark on the map, which ends with the query", async () => {
   const page = await openPage();
-  const item = present((await page.session.ask("items"))[3], "an item");
+  const item = assertDefined((await page.session.query("items"))[3], "an item");
   await setTextQuery(page, "tent");
   page.store.getState().showSearch({ replicaId: r2 });
   page.store.getState().openResult(item);
@@ -71,7 +71,7 @@ it.each([undefined, 1, 2])(
     await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
     await page.session.pause();
     await openShard(page, 2);
-    const query = createSimilarItemsQuery(present((await page.session.ask("items"))[0], "an item"));
+    const query = createSimilarItemsQuery(assertDefined((await page.session.query("items"))[0], "an item"));
     if (shard === undefined) page.store.getState().showShard(undefined);
     else await openShard(page, shard);
     page.store.getState().chooseQuery(query);
@@ -87,7 +87,7 @@ it.each([0, 2, 5])("restores the page of a result from shard %i in the overview 
   await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
   await page.session.pause();
   await openShard(page, shard);
-  const item = present((await page.session.ask("items"))[0], "an item");
+  const item = assertDefined((await page.session.query("items"))[0], "an item");
   page.store.getState().showShard(undefined);
   await setTextQuery(page, "tent");
   page.store.getState().openResult(item);
@@ -97,11 +97,11 @@ it.each([0, 2, 5])("restores the page of a result from shard %i in the overview 
 it("opens released links with the panel closed", async () => {
   const page = await openPage();
   expect(await reopen(page, { panel: "shop" })).toMatchObject({ panelMode: "closed", search: { page: "item" } });
-  expect(await reopen(page, { picture: "map", selected: { query: "tent" } })).toMatchObject({
+  expect(await reopen(page, { view: "map", selected: { query: "tent" } })).toMatchObject({
     panelMode: "closed",
     query: { text: "tent" },
   });
-  expect((await reopen(page, { picture: "map", selected: { item: "p-001" } })).query.itemId).toBe("p-001");
+  expect((await reopen(page, { view: "map", selected: { item: "p-001" } })).query.itemId).toBe("p-001");
 });
 
 it("shortens a long query when saving, and ignores one when reading", async () => {
@@ -130,9 +130,9 @@ it("leaves the search out of a QR code only if it does not fit", async () => {
   const plain = chooseQrTarget((await pauseAndCaptureRun(page)).content, undefined, 2_000);
   await setTextQuery(page, "tent");
   const { content } = await pauseAndCaptureRun(page);
-  expect(chooseQrTarget(content, undefined, 2_000).rest).not.toBe(plain.rest);
-  expect(chooseQrTarget(content, undefined, plain.rest.length)).toMatchObject({
-    rest: plain.rest,
-    opens: expect.stringContaining("no room for your search"),
+  expect(chooseQrTarget(content, undefined, 2_000).urlSuffix).not.toBe(plain.urlSuffix);
+  expect(chooseQrTarget(content, undefined, plain.urlSuffix.length)).toMatchObject({
+    urlSuffix: plain.urlSuffix,
+    description: expect.stringContaining("no room for your search"),
   });
 });

@@ -45,18 +45,18 @@ function whoLeads() {
 
 describe("a run that is still being computed", () => {
   it("gets its link only once it is ready", async () => {
-    const opening = { reached: seconds(7), end: seconds(109) };
-    const app = await renderDialogs({ frame: { ...aFrame(), virtualNow: seconds(0), opening } });
+    const loadProgress = { reachedAt: seconds(7), end: seconds(109) };
+    const app = await renderDialogs({ frame: { ...aFrame(), virtualNow: seconds(0), loadProgress } });
     await app.user.keyboard("s");
     const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
     for (let picture = 0; picture < 4; picture += 1) await app.emit();
     expect(dialog.getByRole("status")).toHaveTextContent(/still loading/);
     expect(dialog.queryByLabelText("Link")).toBeNull();
-    const there = { opening: undefined, virtualNow: seconds(109), runId: app.session.frame.runId + 1 };
+    const there = { loadProgress: undefined, virtualNow: seconds(109), runId: app.session.frame.runId + 1 };
     for (let picture = 0; picture < 12; picture += 1) await app.emit(there);
     const link = await dialog.findByLabelText<HTMLInputElement>("Link");
     const read = readLink(link.value.replace(/^[^#]*#/, ""));
-    expect(read.ok && read.content.place.at).toBe(seconds(109));
+    expect(read.ok && read.content.moment.at).toBe(seconds(109));
   });
 });
 
@@ -117,8 +117,8 @@ describe("the QR code", () => {
 
   it("opens a built-in lesson by name, adding the seed if it differs", () => {
     const scenario = whoLeads();
-    expect(chooseShareTarget("#run=1.a", scenario).rest).toBe("?lesson=who-leads");
-    expect(chooseShareTarget("#run=1.a", undefined, 3).rest).toBe("#run=1.a");
+    expect(chooseShareTarget("#run=1.a", scenario).urlSuffix).toBe("?lesson=who-leads");
+    expect(chooseShareTarget("#run=1.a", undefined, 3).urlSuffix).toBe("#run=1.a");
     const inputs = { ...scenario.inputs, config: { ...scenario.inputs.config, seed: 99 } };
     expect(buildBuiltInQuery({ ...scenario, inputs })).toBe("?lesson=who-leads&seed=99");
     expect(buildBuiltInQuery({ ...scenario, name: "mine.json" })).toBeUndefined();
@@ -141,10 +141,10 @@ describe("a built-in lesson", () => {
 describe("a user-written lesson", () => {
   it("is shared in full, except for the lecturer's notes", () => {
     const scenario = whoLeads();
-    const { rest, opens } = chooseShareTarget("#run=1.a", { ...scenario, name: "mine.json" });
-    expect(opens).toBe("“Leader election” from the beginning");
-    const read = readLink(rest.slice(1));
-    const scenes = read.ok ? read.content.chapter?.scenes : undefined;
+    const { urlSuffix, description } = chooseShareTarget("#run=1.a", { ...scenario, name: "mine.json" });
+    expect(description).toBe("“Leader election” from the beginning");
+    const read = readLink(urlSuffix.slice(1));
+    const scenes = read.ok ? read.content.lessonDefinition?.scenes : undefined;
     expect(scenario.lesson.scenes.some(({ notes }) => notes !== "")).toBe(true);
     expect(scenes).toEqual(scenario.lesson.scenes.map((scene) => ({ ...scene, notes: "" })));
   });

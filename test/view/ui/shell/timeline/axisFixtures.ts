@@ -52,12 +52,12 @@ export const TEST_PALETTE: Palette = {
   onAmber: "#111",
   red: "#c00",
   hue: ["#111", "#cde"],
-  on: ["#fff", "#123"],
+  onHue: ["#fff", "#123"],
   edge: ["#111", "#89a"],
   font: "sans-serif",
   label: "450 13px sans-serif",
   strong: "600 13px sans-serif",
-  grow: 1,
+  markScale: 1,
 };
 
 export function buildPaintData(history: AxisHistory, pixelRatio = 1): AxisPaintData {
@@ -71,14 +71,14 @@ export function buildPaintData(history: AxisHistory, pixelRatio = 1): AxisPaintD
       rows: ROWS,
       window,
       now,
-      ink: TEST_PALETTE,
-      pieces: buildLeaderIntervals(leaderships),
-      leaderless: undefined,
+      palette: TEST_PALETTE,
+      leaderIntervals: buildLeaderIntervals(leaderships),
+      leaderlessConfig: undefined,
     },
     playheadX: timeToX(window, WIDTH, now),
     lanes: { samples, recalls, writes, leaderships, marks: [] },
     outages: { overall: [], byShard: [], omitted: 0, knownUntil: undefined },
-    emphasised: history.isEmphasised ? r2 : undefined,
+    highlighted: history.isEmphasised ? r2 : undefined,
     xOf: (at) => timeToX(window, WIDTH, at),
   };
 }

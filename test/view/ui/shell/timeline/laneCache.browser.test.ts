@@ -1,7 +1,7 @@
 // Compares cached and freshly painted timelines pixel by pixel in a real browser.
 import fc from "fast-check";
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import { layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { LaneCache } from "../../../../../src/view/ui/shell/timeline/laneCache.ts";
@@ -19,7 +19,7 @@ function contextOf(pixelRatio: number): CanvasRenderingContext2D {
   const canvas = document.createElement("canvas");
   canvas.width = Math.round((WIDTH + layoutAxisRows("full", []).valueWidth) * pixelRatio);
   canvas.height = Math.round(buildPaintData(longHistory([0])).rows.height * pixelRatio);
-  return present(canvas.getContext("2d", { willReadFrequently: true }), "context");
+  return assertDefined(canvas.getContext("2d", { willReadFrequently: true }), "context");
 }
 
 /** Returns the pixels composited over the panel's background. */

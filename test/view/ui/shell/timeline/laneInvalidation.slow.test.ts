@@ -65,18 +65,18 @@ function seenAt(recorded: readonly Recorded[], x: number): readonly string[] {
 }
 
 interface Painted {
-  readonly picture: AxisPaintData;
+  readonly data: AxisPaintData;
   readonly lanes: readonly CachedLane[];
   /** The operations of a full repaint. */
   readonly recorded: () => readonly Recorded[];
 }
 
 const painted = (history: AxisHistory, pixelRatio = 1): Painted => {
-  const picture = buildPaintData(history, pixelRatio);
-  const lanes = buildCachedLanes(picture);
+  const data = buildPaintData(history, pixelRatio);
+  const lanes = buildCachedLanes(data);
   let recorded: readonly Recorded[] | undefined;
   return {
-    ...{ picture, lanes },
+    ...{ data, lanes },
     recorded: () => {
       recorded ??= recordedFrom(lanes, 0);
       return recorded;
@@ -89,8 +89,8 @@ const placesAround = (from: number): readonly number[] =>
   Array.from({ length: WIDTH }, (_, x) => x + 0.37).filter((x, index) => index % 8 === 0 || Math.abs(x - from) < 12);
 
 /** Asserts that the cached part plus the repainted part equals a full repaint. */
-function expectSame(before: Painted, next: Painted, { by, from }: LaneRepaint): void {
-  const moved = by / next.picture.pixelRatio;
+function expectSame(before: Painted, next: Painted, { shift, from }: LaneRepaint): void {
+  const moved = shift / next.data.pixelRatio;
   const again = recordedFrom(next.lanes, from);
   for (const x of placesAround(from)) {
     const seen = x < from ? seenAt(before.recorded(), x + moved) : seenAt(again, x);
@@ -130,7 +130,7 @@ describe("the cached lane image", () => {
     const history = longHistory([0, 9_000, 30_000]);
     const later = { ...history, now: millis(history.now / 1_000 + 200) };
     const refresh = planLaneRepaint(painted(history), painted(later));
-    expect(refresh?.by).toBe(8);
+    expect(refresh?.shift).toBe(8);
     expect(refresh?.from).toBeGreaterThan(0.85 * WIDTH);
   });
 
@@ -138,7 +138,7 @@ describe("the cached lane image", () => {
     const history: AxisHistory = { ...longHistory(values), view: { start: 1e6, span: 6e6, isFollowing: false } };
     const later = { ...history, now: millis(history.now / 1_000 + 900) };
     const refresh = planLaneRepaint(painted(history), painted(later));
-    expect(refresh?.by).toBe(0);
+    expect(refresh?.shift).toBe(0);
     expect(refresh?.from).toBeGreaterThanOrEqual(WIDTH - 5);
   });
 
@@ -162,10 +162,10 @@ describe("the cached lane image", () => {
     };
     for (const [name, change] of Object.entries(changes))
       expect(planLaneRepaint(before, painted(change(history))), name).toBeUndefined();
-    const { picture, lanes } = before;
-    for (const other of [{ ink: { ...picture.ink } }, { width: WIDTH + 1 }, { pixelRatio: 2 }])
-      expect(planLaneRepaint(before, { picture: { ...picture, ...other }, lanes })).toBeUndefined();
-    expect(planLaneRepaint(before, { picture, lanes: lanes.slice(1) })).toBeUndefined();
-    expect(planLaneRepaint(before, { picture, lanes })).toBeDefined();
+    const { data, lanes } = before;
+    for (const other of [{ palette: { ...data.palette } }, { width: WIDTH + 1 }, { pixelRatio: 2 }])
+      expect(planLaneRepaint(before, { data: { ...data, ...other }, lanes })).toBeUndefined();
+    expect(planLaneRepaint(before, { data, lanes: lanes.slice(1) })).toBeUndefined();
+    expect(planLaneRepaint(before, { data, lanes })).toBeDefined();
   });
 });

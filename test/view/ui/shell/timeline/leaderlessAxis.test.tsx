@@ -37,7 +37,7 @@ describe("the axis without a leader", () => {
 
   it("shows the term again in a leader-based run", async () => {
     const { emit } = await renderPart(<TimePanel />, { frame: { ...leaderlessFive, writes } });
-    await emit({ runId: 2, config: aConfig(5), written: undefined });
+    await emit({ runId: 2, config: aConfig(5), recentWrites: undefined });
     expect(screen.getByText("Term", { selector: "dt" })).toBeInTheDocument();
   });
 });

@@ -25,10 +25,10 @@ function createLayer(): { readonly svg: SVGSVGElement; readonly layer: MarkerLay
   const nothing = () => undefined;
   const layer = new MarkerLayer(svg, {
     label: nothing,
-    read: nothing,
-    choose: nothing,
-    leave: nothing,
-    words: () => "",
+    onInspect: nothing,
+    onActivate: nothing,
+    onLeave: nothing,
+    describe: () => "",
   });
   return { svg, layer };
 }
@@ -37,7 +37,7 @@ it("names both sides of a conflict whose marks coincide", () => {
   const { svg, layer } = createLayer();
   const sides = marks.flatMap((mark) => ["€10", "€99"].map((label): LaneMark => ({ ...mark, kind: "text", label })));
   const window = { start: millis(800), span: millis(500) };
-  layer.draw({ marks: sides, window, width: 500, row: { top: 0, height: 16 }, target: 16, fact: 1 });
+  layer.draw({ marks: sides, window, width: 500, row: { top: 0, height: 16 }, target: 16, lastEventSequence: 1 });
   expect(svg.textContent).toBe("€10, €99");
 });
 
@@ -46,7 +46,7 @@ it("hides a marker's label if an end of the axis would clip it", () => {
   // One millisecond is one pixel.
   const hasWordWith = (markAt: number) => {
     const window = { start: millis(1_000 - markAt), span: millis(500) };
-    layer.draw({ marks, window, width: 500, row: { top: 0, height: 16 }, target: 16, fact: 1 });
+    layer.draw({ marks, window, width: 500, row: { top: 0, height: 16 }, target: 16, lastEventSequence: 1 });
     return svg.querySelector("text")?.getAttribute("display") !== "none";
   };
   expect([200, 0, -20, 200, 480].map(hasWordWith)).toEqual([true, true, false, true, false]);

@@ -11,7 +11,7 @@ const { cluster } = aConfig(3, { mode: "leaderless" });
 /** Records the colour and position of each filled mark. */
 function marksOf(writes: readonly WriteSample[]): readonly { readonly fill: string; readonly left: number }[] {
   const hue = ["black", "purple", "mint", "blue"];
-  const picture = { ...buildPaintData({ ...NO_HISTORY, now: seconds(6), writes }), ink: { ...TEST_PALETTE, hue } };
+  const picture = { ...buildPaintData({ ...NO_HISTORY, now: seconds(6), writes }), palette: { ...TEST_PALETTE, hue } };
   const marks: { fill: string; left: number }[] = [];
   const context = {
     ...{ fillStyle: "", strokeStyle: "", lineWidth: 1 },

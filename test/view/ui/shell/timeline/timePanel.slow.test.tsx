@@ -84,10 +84,10 @@ describe("playback controls", () => {
   it("plays, and then offers to pause", async () => {
     const { user, session, emit } = await showHistory();
     await user.click(screen.getByRole("button", { name: "Play" }));
-    expect(session.frame.playing).toBe(true);
+    expect(session.frame.isPlaying).toBe(true);
     await emit();
     await user.click(screen.getByRole("button", { name: "Pause" }));
-    expect(session.frame.playing).toBe(false);
+    expect(session.frame.isPlaying).toBe(false);
   });
 
   it("steps one event", async () => {
@@ -156,7 +156,7 @@ describe("the speed", () => {
     const { emit } = await showHistory();
     vi.useFakeTimers();
     try {
-      await emit({ playing: true, playbackRate: 100, reachedRate: 31.2 });
+      await emit({ isPlaying: true, playbackRate: 100, actualRate: 31.2 });
       await vi.advanceTimersByTimeAsync(2_000);
     } finally {
       vi.useRealTimers();
@@ -207,9 +207,7 @@ describe("the axis", () => {
   it("has a lag lane while collapsed only once lag has reached a second", async () => {
     const { store } = await showHistory();
     const hasLane = (lag: number) => {
-      act(() =>
-        store.patchState(({ furthest }) => ({ isTimelineOpen: false, furthest: { ...furthest, lag: seconds(lag) } })),
-      );
+      act(() => store.patchState(({ peaks }) => ({ isTimelineOpen: false, peaks: { ...peaks, lag: seconds(lag) } })));
       return screen.queryByText("Lag", { selector: "dt" }) !== null;
     };
     expect([0, 0.9, 1, 5].map(hasLane)).toEqual([false, false, true, true]);
@@ -289,25 +287,25 @@ describe("the axis", () => {
     expect([session.stepsBack, session.steps]).toEqual([1, 2]);
     await user.keyboard("{Shift>}{ArrowLeft}{/Shift}");
     expect(session.sought.at(-1)).toBe(millis(11_742));
-    await emit({ travelled: { end: millis(12_742), fact: 3, branch: 0 } });
+    await emit({ extent: { end: millis(12_742), lastSequence: 3, branch: 0 } });
     await user.keyboard("{PageUp}");
     expect(session.sought.at(-1)).toEqual({ shard: 0, at: lost.at, sequence: lost.sequence });
-    await emit({ travelled: { end: millis(12_742), fact: 3, branch: 0 } });
+    await emit({ extent: { end: millis(12_742), lastSequence: 3, branch: 0 } });
     await user.keyboard("{PageUp}");
     expect(session.sought.at(-1)).toEqual({ shard: 0, at: election.at, sequence: election.sequence });
     await user.keyboard("{Home}");
     expect(session.sought.at(-1)).toBe(0);
-    await emit({ travelled: { end: millis(12_742), fact: 0, branch: 0 } });
+    await emit({ extent: { end: millis(12_742), lastSequence: 0, branch: 0 } });
     await user.keyboard("{PageDown}");
     expect(session.sought.at(-1)).toEqual({ shard: 0, at: crash.at, sequence: crash.sequence });
-    await emit({ travelled: { end: millis(12_742), fact: 1, branch: 0 } });
+    await emit({ extent: { end: millis(12_742), lastSequence: 1, branch: 0 } });
     await user.keyboard("{End}");
     expect(session.sought.at(-1)).toBe(millis(12_742));
   });
 
   it("shows the values at the playhead, and dims later markers", async () => {
     const { emit } = await showHistoryWithWrites();
-    await emit({ virtualNow: millis(3_100), travelled: { end: millis(12_742), fact: 1, branch: 0 } });
+    await emit({ virtualNow: millis(3_100), extent: { end: millis(12_742), lastSequence: 1, branch: 0 } });
     expect(row(/^Write$/)).toBe("26 ms");
     const marks = within(screen.getByRole("group", { name: "Timeline markers" })).getAllByRole("button");
     expect(marks.map((mark) => mark.classList.contains("is-later"))).toEqual([false, true, true]);
@@ -337,7 +335,7 @@ describe("the axis", () => {
       ],
     ];
     for (const [moment, told] of moments) {
-      await emit({ ...moment, travelled: { end: millis(12_742), fact: 1, branch: 0 } });
+      await emit({ ...moment, extent: { end: millis(12_742), lastSequence: 1, branch: 0 } });
       expect(row(/^Term/)).toBe(told);
       await emit(moment);
       expect(row(/^Term/)).toBe(told);
@@ -358,7 +356,7 @@ describe("the axis", () => {
 
   it("branches on a command in the past, and can switch, rename and delete branches", async () => {
     const { user, session, store, emit } = await showWholePage();
-    await emit({ virtualNow: millis(3_100), travelled: { end: millis(12_742), fact: 1, branch: 0 } });
+    await emit({ virtualNow: millis(3_100), extent: { end: millis(12_742), lastSequence: 1, branch: 0 } });
     await user.keyboard("k");
     expect(await screen.findByText(/^A new branch starts at 3\.100 s/)).toBeVisible();
     const { branches, currentBranch } = store.getState();
@@ -474,7 +472,7 @@ describe("on a phone", () => {
     const { user, session, emit } = await showHistory();
     await user.click(screen.getByRole("button", { name: "Timeline" }));
     expect(screen.queryByText(/in the past/)).toBeNull();
-    await emit({ virtualNow: millis(2_742), travelled: { ...aFrame().travelled, end: millis(12_742) } });
+    await emit({ virtualNow: millis(2_742), extent: { ...aFrame().extent, end: millis(12_742) } });
     expect(screen.getByText("You are 10 s in the past.")).toBeVisible();
     await user.click(screen.getByRole("button", { name: "Back to now" }));
     await vi.waitFor(() => expect(session.sought).toHaveLength(1));

@@ -19,7 +19,7 @@ function traced(shape: LineShape, first = 0, floor?: number): readonly Step[] {
 function shapeOf(values: readonly number[], style: Partial<LineShape> = {}): LineShape {
   const xs = Float64Array.from(values, (_, column) => column * 10);
   const columns = { count: values.length, xs, lines: [], extreme: Float64Array.from(values) };
-  return { columns, hasSteps: false, holds: false, heightOf: (value) => value, end: 0, ...style };
+  return { columns, hasSteps: false, extendsToGap: false, heightOf: (value) => value, end: 0, ...style };
 }
 
 const gap = Number.NaN;
@@ -54,7 +54,7 @@ describe("the line of a lane", () => {
 
   it("breaks at gaps, optionally holding the last value, and can enclose an area", () => {
     const values = [1, 2, gap, 4, 4];
-    const ends = (holds: boolean) => traced(shapeOf(values, { holds, hasSteps: true, end: 45 }));
+    const ends = (extendsToGap: boolean) => traced(shapeOf(values, { extendsToGap, hasSteps: true, end: 45 }));
     expect(ends(false).filter(([kind]) => kind === "move")).toEqual([
       ["move", 0, 1],
       ["move", 30, 4],

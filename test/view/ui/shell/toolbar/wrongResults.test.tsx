@@ -1,7 +1,7 @@
 // The toolbar's verdict is not green once clients have received wrong search results.
 import { act } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { createAnswerCounts } from "../../../../../src/model/observers/search/answerCounts.ts";
 import { countAnswer } from "../../../../../src/model/shards/scatterGather.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
@@ -19,7 +19,10 @@ it("counts the wrong and the partial results of a sharded cluster", async () => 
   expect(getVerdict()).toHaveAttribute("data-state", "intact");
   await emit({
     ...frame,
-    sharded: { ...present(frame.sharded, "shards"), served: { right: 9, wrong: 6, inexact: 4, partial: 1, none: 0 } },
+    sharded: {
+      ...assertDefined(frame.sharded, "shards"),
+      searchCounts: { right: 9, wrong: 6, inexact: 4, partial: 1, none: 0 },
+    },
   });
   expect(getVerdict()).toHaveTextContent("3 wrong results, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "failed");
@@ -27,7 +30,7 @@ it("counts the wrong and the partial results of a sharded cluster", async () => 
 
 it("counts the misses of an approximate index without a warning", async () => {
   const { store } = await renderApp();
-  act(() => store.patchState({ customers: { ...createAnswerCounts().counts, wrong: 4, skipped: 4 } }));
+  act(() => store.patchState({ searchQuality: { ...createAnswerCounts().counts, wrong: 4, skipped: 4 } }));
   expect(getVerdict()).toHaveTextContent("4 inexact results, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "counted");
 });

@@ -123,7 +123,7 @@ it("puts the most serious figures into the verdict", async () => {
   await emit(withWrites({ succeeded: 25 }));
   expect(getVerdict()).toHaveTextContent("25 writes, nothing lost");
   const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
-  await emit({ customers: { ...none, lastRightAt: undefined, stale: 3 } });
+  await emit({ searchQuality: { ...none, lastCorrectAt: undefined, stale: 3 } });
   expect(getVerdict()).toHaveTextContent("3 stale results, nothing lost");
   await emit(withWrites({ failed: 2 }));
   expect(getVerdict()).toHaveTextContent("2 writes failed, 3 stale results");

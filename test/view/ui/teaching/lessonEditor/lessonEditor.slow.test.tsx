@@ -1,7 +1,7 @@
 // Tests the lesson editor against a real run: the questions it offers, its warnings, and what it saves.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { decodeLesson } from "../../../../../src/data/scenarios/lessons/lessonFile.ts";
 import { parseScenarioText } from "../../../../../src/data/scenarios/parsing/scenarioText.ts";
@@ -33,7 +33,7 @@ const field = (dialog: HTMLElement, name: string | RegExp) => within(dialog).get
 
 it("opens with the new scene's sentence focused, and saves as the user types", async () => {
   const { user, session, dialog } = await openEditor();
-  expect(session.frame.playing).toBe(false);
+  expect(session.frame.isPlaying).toBe(false);
   await waitFor(() => expect(field(dialog, "Sentence")).toHaveFocus());
   await user.keyboard("r1 leads.");
   expect(readSavedLessons()).toMatchObject([{ title: "My lesson", scenes: [{ say: "r1 leads." }] }]);
@@ -52,7 +52,7 @@ it("aborts pending computations after an edit and when the editor closes", async
   const { user, store } = await openEditor({ planScenes });
   await waitFor(() => expect(asked.length).toBeGreaterThan(0));
   const before = asked.length;
-  const lesson = present(store.getState().lessonDraft, "the lesson");
+  const lesson = assertDefined(store.getState().lessonDraft, "the lesson");
   act(() => store.patchState({ lessonDraft: { ...lesson, inputs: { ...lesson.inputs } } }));
   await waitFor(() => expect(asked.length).toBeGreaterThan(before));
   expect(asked.slice(0, before).map(({ isGivenUp }) => isGivenUp())).not.toContain(false);
@@ -92,7 +92,7 @@ it("edits wrong-answer feedback, its trial actions and the closing suggestion", 
   const actions = [{ do: "crash", replica: "r1" }, { do: "heal" }];
   expect(readSavedLessons()).toMatchObject([
     {
-      facts: { firstStep: [{ do: "partition", groups: [["r2"]] }] },
+      metadata: { firstStep: [{ do: "partition", groups: [["r2"]] }] },
       scenes: [
         {
           ask: {
@@ -157,7 +157,7 @@ it("adopts a diverged run only when the user confirms", async () => {
   const { user, store } = await openEditor();
   expect(screen.queryByRole("button", { name: "Use the current run" })).toBeNull();
   await user.keyboard("{Escape}");
-  const made = present(store.getState().lessonDraft, "the lesson");
+  const made = assertDefined(store.getState().lessonDraft, "the lesson");
   const commands = [{ at: seconds(1), command: { kind: "heal" } }] as const;
   act(() => store.patchState({ lessonDraft: { ...made, inputs: { ...made.inputs, commands } } }));
   await chooseFromMainMenu(user, "Run", "Edit my lesson…");
@@ -178,8 +178,8 @@ it("previews the lesson and then returns to the editor", async () => {
   await waitFor(() => expect(session.holds.at(-1)).toBeGreaterThan(0));
   // The question for the catalog is not written yet.
   expect(screen.getByRole("heading", { name: "The run continues." })).toBeVisible();
-  const stop = present(session.holds.at(-1), "where the run is held");
-  await emit({ playing: false, virtualNow: stop });
+  const stop = assertDefined(session.holds.at(-1), "where the run is held");
+  await emit({ isPlaying: false, virtualNow: stop });
   expect(await screen.findByRole("heading", { name: "r1 leads." })).toBeVisible();
   expect(store.getState().dialog).toBeUndefined();
   await user.click(leave);

@@ -29,7 +29,7 @@ async function waitForStep(page: HeadlessPage, step: string, isChanged = false) 
     const state = page.store.getState();
     expect(selectLessonProgress(state)).toMatchObject({ step, isChanged });
     const there = selectLessonProgress(state);
-    expect(state).toMatchObject({ playing: false, virtualNow: there && getStopTime(there) });
+    expect(state).toMatchObject({ isPlaying: false, virtualNow: there && getStopTime(there) });
   });
 }
 
@@ -87,7 +87,7 @@ it("skips a question that no longer has an answer, and asks it again once the ru
   expect(truthOf(page).truth).toEqual(before);
   // The reopened run must still be held at the question.
   await page.session.play();
-  expect((await page.session.pull()).playing).toBe(false);
+  expect((await page.session.pull()).isPlaying).toBe(false);
 
   await kill();
   // No leader can be elected any more.

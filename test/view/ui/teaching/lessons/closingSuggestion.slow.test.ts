@@ -32,7 +32,7 @@ async function trySuggestion(name: string) {
 /** One suggestion starts at the end of its lesson, and the other uses a command for sharded clusters. */
 const QUICK_CASES = ["never-starts", "again/one-dead-machine"];
 const all = lessonNames.flatMap((name) => [name, `again/${name}`]);
-const stepOf = (name: string) => lessonNamed(name).lesson.facts.firstStep ?? [];
+const stepOf = (name: string) => lessonNamed(name).lesson.metadata.firstStep ?? [];
 const lessons = isLongSuite ? all.filter((name) => stepOf(name).length > 0) : QUICK_CASES;
 
 it.each(lessons)("accepts the commands suggested at the end of %s", async (name) => {

@@ -2,7 +2,7 @@
 
 import { act, screen, within } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import {
   createLessonProgress,
@@ -33,7 +33,7 @@ async function asking() {
     step: "asking",
   };
   await act(async () => page.store.patchState({ scenario, lessonProgress }));
-  const play = () => present(selectLessonProgress(page.store.getState()), "the chapter that is played");
+  const play = () => assertDefined(selectLessonProgress(page.store.getState()), "the chapter that is played");
   return { ...page, play };
 }
 

@@ -14,8 +14,8 @@ import {
 const HIGHEST = 8;
 const anyCurve = fc.array(fc.double({ min: 0, max: HIGHEST, noNaN: true }), { minLength: 2, maxLength: 40 });
 const anyPlace = fc.record({
-  across: fc.double({ min: -0.2, max: 1.2, noNaN: true }),
-  down: fc.double({ min: -0.2, max: 1.2, noNaN: true }),
+  x: fc.double({ min: -0.2, max: 1.2, noNaN: true }),
+  y: fc.double({ min: -0.2, max: 1.2, noNaN: true }),
 });
 const anyHandle = fc.integer({ min: 0, max: CURVE_HANDLE_COUNT - 1 });
 
@@ -37,7 +37,7 @@ it("changes only the points that a stroke passes over", () => {
       const before = resampleCurve(drawn);
       const after = applyCurveStroke(before, HIGHEST, from, to);
       const last = before.length - 1;
-      const [left, right] = [from.across, to.across].sort((a, b) => a - b).map((across) => across * last);
+      const [left, right] = [from.x, to.x].sort((a, b) => a - b).map((across) => across * last);
       for (const [at, value] of after.entries()) {
         expect(value).toBeGreaterThanOrEqual(0);
         expect(value).toBeLessThanOrEqual(HIGHEST);
@@ -46,14 +46,14 @@ it("changes only the points that a stroke passes over", () => {
           if (!isEdge) expect(value).toBe(before[at]);
         }
       }
-      const end = Math.round(Math.min(1, Math.max(0, to.across)) * last);
-      expect(after[end]).toBeCloseTo(HIGHEST * (1 - Math.min(1, Math.max(0, to.down))), 9);
+      const end = Math.round(Math.min(1, Math.max(0, to.x)) * last);
+      expect(after[end]).toBeCloseTo(HIGHEST * (1 - Math.min(1, Math.max(0, to.y))), 9);
     }),
   );
 });
 
 it("moves the nearest handle on a click", () => {
-  const pressed = moveNearestHandle(resampleCurve(undefined), HIGHEST, { across: 0.51, down: 0.25 });
+  const pressed = moveNearestHandle(resampleCurve(undefined), HIGHEST, { x: 0.51, y: 0.25 });
   expect(getHandleValue(pressed, 4)).toBe(6);
   expect(Math.max(...pressed)).toBe(6);
 });

@@ -7,13 +7,13 @@ import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/
 it("shows fallback text at every step of a lesson that has no text", () => {
   const scenario = loadBuiltInLesson("who-leads");
   if ("problem" in scenario) throw new Error(scenario.problem);
-  const { facts, scenes, until } = scenario.lesson;
+  const { metadata, scenes, until } = scenario.lesson;
   const bare = scenes.map((scene) => ({ ...scene, say: "", ask: undefined }));
-  const lesson = { facts: { ...facts, question: "", takeHome: "", tryThis: "" }, scenes: bare, until };
+  const lesson = { metadata: { ...metadata, question: "", takeHome: "", tryThis: "" }, scenes: bare, until };
   const plan = scenes.map(() => ({ at: until, answer: undefined }));
   for (const step of LESSON_PHASES) {
-    const { title, more } = describeLessonStep({ ...createLessonProgress(lesson, plan), step });
+    const { title, detail } = describeLessonStep({ ...createLessonProgress(lesson, plan), step });
     expect(title, step).not.toBe("");
-    expect(`${title} ${more}`, step).not.toMatch(/written|Try this/);
+    expect(`${title} ${detail}`, step).not.toMatch(/written|Try this/);
   }
 });

@@ -19,15 +19,15 @@ it("restores the search text of a lesson saved without it", () => {
   });
   const left = restoreSavedLesson({
     inputs: { ...today.inputs, commands },
-    place: { at: seconds(5), events: undefined, hash: undefined },
+    moment: { at: seconds(5), events: undefined, hash: undefined },
     speed: 1,
-    playing: false,
+    isPlaying: false,
     lesson: name,
     panel: undefined,
-    picture: undefined,
+    view: undefined,
     branch: undefined,
     branches: [],
-    chapter: { ...today.lesson, title: today.title },
+    lessonDefinition: { ...today.lesson, title: today.title },
     scene: { at: 0, step: "stop", guesses: [] },
   });
   expect(wordsIn(today.inputs.commands)).toContain("silence on the plane");

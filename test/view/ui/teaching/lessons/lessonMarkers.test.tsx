@@ -2,7 +2,7 @@
 
 import { act, waitFor } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { nameOf } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
@@ -78,7 +78,7 @@ async function marksOfCluster(scenario: LoadedLesson) {
     const asking = await show(at, "asking");
     const [signs, ringed] = [readReplicaLabels(), getHighlightedMember(asking)];
     const answered = await show(at, "answered");
-    const truth = present(getSceneAnswer(answered), "an answer");
+    const truth = assertDefined(getSceneAnswer(answered), "an answer");
     const named = serversIn(`${formatSceneAnswer(ask, truth)} ${formatAnswerExplanation(ask, truth)}`);
     // A replica that the question mentions may show what the question says about it.
     const asked = serversIn(`${getCurrentScene(asking)?.say} ${ask.words}`);

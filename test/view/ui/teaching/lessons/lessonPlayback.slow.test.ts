@@ -37,7 +37,7 @@ async function waitForStep({ store }: HeadlessPage, scene: number, step: LessonP
     const state = store.getState();
     const progress = selectLessonProgress(state);
     expect(progress).toMatchObject({ sceneIndex: scene, step });
-    expect(state).toMatchObject({ playing: false, virtualNow: progress && getStopTime(progress) });
+    expect(state).toMatchObject({ isPlaying: false, virtualNow: progress && getStopTime(progress) });
     return progress;
   });
 }
@@ -55,7 +55,7 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
   // Neither Next nor Play gets past the question.
   goToNextLessonStep(page);
   await page.session.play();
-  expect((await page.session.pull()).playing).toBe(false);
+  expect((await page.session.pull()).isPlaying).toBe(false);
   await performAction(actionById("view-compare"), page);
   expect(page.store.getState()).toMatchObject({
     dialog: undefined,
@@ -109,9 +109,9 @@ it("stops at the first scene even if the run has passed it since the last frame"
   const page = await createHeadlessPage(fastClock);
   const scenario = loadBuiltInLesson("one-write");
   if ("problem" in scenario) throw new Error(scenario.problem);
-  const hold = page.session.hold.bind(page.session);
-  vi.spyOn(page.session, "hold").mockImplementationOnce(async (at) => {
-    const early = { ...(await page.session.pull()), virtualNow: seconds(0.1), playing: true };
+  const hold = page.session.holdAt.bind(page.session);
+  vi.spyOn(page.session, "holdAt").mockImplementationOnce(async (at) => {
+    const early = { ...(await page.session.pull()), virtualNow: seconds(0.1), isPlaying: true };
     await vi.waitFor(async () => expect((await page.session.pull()).virtualNow).toBeGreaterThan(at ?? 0));
     vi.spyOn(page.frames, "latest", "get").mockReturnValueOnce(early).mockReturnValueOnce(early);
     await hold(at);
@@ -119,6 +119,6 @@ it("stops at the first scene even if the run has passed it since the last frame"
   await playLesson(page, scenario);
   expect(selectLessonProgress(page.store.getState())?.sceneIndex).toBe(0);
   await vi.waitFor(async () => {
-    expect(await page.session.pull()).toMatchObject({ playing: false, virtualNow: seconds(1) });
+    expect(await page.session.pull()).toMatchObject({ isPlaying: false, virtualNow: seconds(1) });
   });
 });

@@ -2,7 +2,7 @@
 import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
 import { builtInNames } from "../../../../../src/data/scenarios/builtInScenarios.ts";
@@ -50,7 +50,7 @@ describe("the lessons", () => {
   it("open week-old-leader shortly before its crash", () => {
     const found = loadBuiltInScenario("week-old-leader");
     if (!found.ok) throw new Error(found.problem);
-    const crash = present(
+    const crash = assertDefined(
       found.value.inputs.commands.find(({ command }) => command.kind === "crash"),
       "the restart",
     );
@@ -73,7 +73,7 @@ describe("the lessons", () => {
 
   it("ignore Enter and digits while a lesson is loading, even after the last lesson", async () => {
     const { user, store } = await renderApp({ shows: "plain", planScenes: () => new Promise(() => undefined) });
-    const scenario = lessonNamed(present(lessonNames.at(-1), "a chapter"));
+    const scenario = lessonNamed(assertDefined(lessonNames.at(-1), "a chapter"));
     act(() =>
       store.patchState({ scenario, lessonProgress: { ...createLessonProgress(scenario.lesson, []), step: "over" } }),
     );
@@ -145,7 +145,7 @@ describe("jumping back to a violation", () => {
     const live = await session.inputs();
     await act(() => showViolation(services, lost));
     expect(session.sought).toEqual([{ shard: 0, at: lost.at, sequence: lost.sequence }]);
-    expect(session.frame.playing).toBe(false);
+    expect(session.frame.isPlaying).toBe(false);
     const back = await screen.findByRole("button", { name: /^Return to the run/ });
     expect(screen.getByText(lost.message)).toBeDefined();
     await userEvent.setup().click(back);

@@ -53,7 +53,7 @@ const leaders = ({ store }: HeadlessPage) => store.getState().lanes.leaderships.
 
 it("performs the closing suggestion, then returns to the lesson", async () => {
   const page = await playedTo("who-leads", "over");
-  const tryThis = play(page)?.lesson.facts.tryThis;
+  const tryThis = play(page)?.lesson.metadata.tryThis;
   await tryLessonSuggestion(page);
   expect(play(page)).toBeUndefined();
   expect(getOpenSandbox(page.store.getState())?.about).toBe(tryThis);
@@ -125,8 +125,7 @@ it("hides a scene's metric until the view state has reached the scene", async ()
   const scenario = lessonNamed("forty-orders");
   const lessonProgress = { ...(await initialLessonProgress(scenario)), sceneIndex: 3, step: "said" as const };
   const state = { ...createViewStore().getState(), scenario, lessonProgress };
-  const figureUpTo = (end: number) =>
-    getVisibleMetric({ ...state, travelled: { ...state.travelled, end: seconds(end) } });
+  const figureUpTo = (end: number) => getVisibleMetric({ ...state, extent: { ...state.extent, end: seconds(end) } });
   expect([figureUpTo(0.6), figureUpTo(11)?.of]).toEqual([undefined, "lost"]);
 });
 

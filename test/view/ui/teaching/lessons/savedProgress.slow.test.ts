@@ -27,7 +27,7 @@ async function waitForStep(page: HeadlessPage, expected: object): Promise<void> 
     const state = page.store.getState();
     const progress = selectLessonProgress(state);
     expect(progress).toMatchObject(expected);
-    expect(state).toMatchObject({ playing: false, virtualNow: progress && getStopTime(progress) });
+    expect(state).toMatchObject({ isPlaying: false, virtualNow: progress && getStopTime(progress) });
   });
 }
 
@@ -58,13 +58,18 @@ it("resumes at a question and at its answer", async () => {
   expect(asking.store.getState().scenario).toMatchObject({ name: "far-copy", title: scenario.title });
   // The question still holds the run.
   await asking.session.play();
-  expect((await asking.session.pull()).playing).toBe(false);
+  expect((await asking.session.pull()).isPlaying).toBe(false);
 
   await playLesson(asking, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 160] });
   await waitForStep(asking, { step: "answered" });
   await tryCommand(asking, { kind: "setMode", mode: "synchronous" });
   await waitForStep(asking, { step: "answered", isChanged: true });
-  await waitForStep(await reloadPage(asking), { sceneIndex: 1, step: "answered", guesses: [undefined, 160], isChanged: true });
+  await waitForStep(await reloadPage(asking), {
+    sceneIndex: 1,
+    step: "answered",
+    guesses: [undefined, 160],
+    isChanged: true,
+  });
 });
 
 it("returns to the lesson from a practice run after a reload", async () => {
@@ -99,7 +104,7 @@ it("returns to the lesson from its sandbox after a reload", async () => {
   await tryLessonSuggestion(page);
 
   const next = await reloadPage(page);
-  const { tryThis } = scenario.lesson.facts;
+  const { tryThis } = scenario.lesson.metadata;
   await vi.waitFor(() => expect(getOpenSandbox(next.store.getState())).toMatchObject({ about: tryThis }));
   await leaveSandbox(next);
   await vi.waitFor(() => {
@@ -112,10 +117,13 @@ it("translates the parent lesson's guesses only in a link that was saved with th
   if ("problem" in scenario) throw new Error(scenario.problem);
   const text = serializeRunDocument({
     ...createPausedRunContent(scenario.inputs, scenario.at),
-    within: { lesson: "leases-and-fencing", scene: { at: 4, step: "stop", guesses: [undefined, 0, undefined, 2] } },
+    parentLesson: {
+      lesson: "leases-and-fencing",
+      scene: { at: 4, step: "stop", guesses: [undefined, 0, undefined, 2] },
+    },
   });
   const withGuesses = (first: number) => ({
-    content: { within: { scene: { guesses: [undefined, first, undefined, 2] } } },
+    content: { parentLesson: { scene: { guesses: [undefined, first, undefined, 2] } } },
   });
   expect(parseRunDocument(text)).toMatchObject(withGuesses(0));
   expect(parseRunDocument(text.replace(',"choiceOrder":2', ""))).toMatchObject(withGuesses(1));
@@ -132,7 +140,7 @@ it("saves a guess by today's order of choices, if the lesson came from a link wi
   const left = { ...createLessonProgress(lesson, []), guesses: [undefined, 0] };
   const side = { ...scenario, suspendedLesson: { scenario: { ...scenario, lesson }, progress: left } };
   const state = { ...page.store.getState(), scenario: side, lessonProgress: createLessonProgress(scenario.lesson, []) };
-  expect(attachLessonProgress(await captureOpenRun(page), state).within?.scene.guesses).toEqual([undefined, 1]);
+  expect(attachLessonProgress(await captureOpenRun(page), state).parentLesson?.scene.guesses).toEqual([undefined, 1]);
 });
 
 it("resumes from the answer to a retired question without giving its guess to the new question", async () => {

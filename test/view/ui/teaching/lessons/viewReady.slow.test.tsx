@@ -21,8 +21,8 @@ it("shows the answer once the results have loaded, then marks the missing produc
   const isAnswered = new Promise<void>((resolve) => {
     answer = resolve;
   });
-  const ask: QueryRun = (kind, ...asked) => isAnswered.then(() => run.session.ask(kind, ...asked));
-  vi.spyOn(session, "ask").mockImplementation(ask);
+  const ask: QueryRun = (kind, ...asked) => isAnswered.then(() => run.session.query(kind, ...asked));
+  vi.spyOn(session, "query").mockImplementation(ask);
   act(() => store.patchState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Watch.")).toBeVisible();
@@ -42,8 +42,8 @@ it("lists the results beside a cluster with regions, which the search panel woul
   const run = await lessonStops(scenario);
   const { lessonProgress, frame } = await run.stopAt(1, "answered");
   const { store, session } = await renderApp({ frame, shows: "plain" });
-  const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
-  vi.spyOn(session, "ask").mockImplementation(ask);
+  const ask: QueryRun = (kind, ...asked) => run.session.query(kind, ...asked);
+  vi.spyOn(session, "query").mockImplementation(ask);
   act(() => store.patchState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Snowdrift winter boot")).toBeVisible();
@@ -56,8 +56,8 @@ it("withholds the results of the user's own search before the guess", async () =
   const run = await lessonStops(scenario);
   const { lessonProgress, frame } = await run.stopAt(1, "asking");
   const { store, session, services } = await renderApp({ frame, shows: "plain" });
-  const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
-  vi.spyOn(session, "ask").mockImplementation(ask);
+  const ask: QueryRun = (kind, ...asked) => run.session.query(kind, ...asked);
+  vi.spyOn(session, "query").mockImplementation(ask);
   act(() => store.patchState({ scenario, lessonProgress }));
   await screen.findByRole("region", { name: "Lesson" });
   await act(() => openSearch(services));

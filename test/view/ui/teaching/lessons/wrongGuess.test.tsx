@@ -1,7 +1,7 @@
 // Checks what a student sees after a wrong guess, and while the run that tests the guess opens.
 import { act, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { explainWrongGuess, formatAnswerExplanation } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
@@ -10,16 +10,16 @@ import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
 const scenario = lessonNamed("one-write");
-const question = present(scenario.lesson.scenes[1]?.ask, "the question");
+const question = assertDefined(scenario.lesson.scenes[1]?.ask, "the question");
 const WRONG_GUESS = 2;
 
 async function renderWrongGuess() {
   const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "answered");
-  const truth = present(lessonProgress.plan[1]?.answer, "the answer");
+  const truth = assertDefined(lessonProgress.plan[1]?.answer, "the answer");
   const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
   act(() => store.patchState({ scenario, lessonProgress: { ...lessonProgress, guesses: [undefined, WRONG_GUESS] } }));
   await screen.findByText("Your guess: three");
-  return { store, truth, reason: present(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
+  return { store, truth, reason: assertDefined(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
 }
 
 it("adds the reason why a guess is wrong to the main explanation", async () => {
@@ -39,7 +39,7 @@ it("shows progress while a guess's run opens, ignores a second press, and return
       }),
   );
   const services = { ...(await createHeadlessPage()), store, planScenes };
-  const trial = present(reason.trial, "the trial");
+  const trial = assertDefined(reason.trial, "the trial");
   act(() => void tryGuess(services, trial));
   await tryGuess(services, trial);
   expect(planScenes).toHaveBeenCalledTimes(1);

@@ -1,6 +1,6 @@
 // Checks the exercise messages that phones receive as the lecturer moves through a real run.
 import { expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { leaveSandbox, playLesson } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { isLectureId } from "../../../../../src/view/store/lessons/lectureState.ts";
 import { openSandbox } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
@@ -53,7 +53,7 @@ it("reopens a revealed exercise when the run reaches it again", async () => {
   const { store } = services;
   handlePresenterInput(services, "next");
   expect(told().at(-1)?.isOpen).toBe(false);
-  const progress = present(store.getState().lessonProgress, "a chapter");
+  const progress = assertDefined(store.getState().lessonProgress, "a chapter");
   store.patchState({ lessonProgress: { ...progress, step: "coming" } });
   store.patchState({ lessonProgress: progress });
   expect([getProjectedExercise(store.getState())?.isRevealed, told().at(-1)?.isOpen]).toEqual([false, true]);

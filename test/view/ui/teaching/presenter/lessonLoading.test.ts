@@ -25,6 +25,6 @@ it("names the lesson that is loading until it is ready", async () => {
   handlePresenterInput(page, "back");
   await opening;
   stop();
-  expect([...titles]).toEqual([before, `Opening “${scenario.title}”…`, scenario.lesson.facts.question]);
+  expect([...titles]).toEqual([before, `Opening “${scenario.title}”…`, scenario.lesson.metadata.question]);
   expect(store.getState().loadingScenario).toBeUndefined();
 });

@@ -40,7 +40,7 @@ it.each(
     [0, 2].map((skipped) => ({ name, lessons: lessons.slice(skipped) })),
   ),
 )("leads through the lecture $name from $lessons.0, and schedules every scene", ({ name, lessons }) => {
-  const minutes = lessons.reduce((sum, lesson) => sum + lessonNamed(lesson).lesson.facts.minutes, 0);
+  const minutes = lessons.reduce((sum, lesson) => sum + lessonNamed(lesson).lesson.metadata.minutes, 0);
   const played = [];
   let [state, planned] = [follow(name), 0];
   for (let next = lessons[0]; next !== undefined; next = getNextLessonName(state)) {
@@ -84,7 +84,7 @@ it("keeps one clock across lesson files that state their minutes in a lecture", 
   const own = (low: number, high: number) => ({
     ...scenario,
     name: "own",
-    lesson: { ...lesson, facts: { ...lesson.facts, lecture: { low, high } } },
+    lesson: { ...lesson, metadata: { ...lesson.metadata, lecture: { low, high } } },
   });
   expect(timingOf(open(open(follow(), own(0, 6), 500), own(6, 15), 900))).toMatchObject({
     began: 500,

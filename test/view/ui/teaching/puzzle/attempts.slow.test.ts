@@ -17,7 +17,7 @@ import { followed, opened, r1, r2 } from "./attemptsHelpers.ts";
 
 it("waits for a move, rejects a second, and stops at the end to be judged, even after undo", async () => {
   const { page, session, stands, notice, why } = await opened("two-leaders");
-  expect(await session.pull()).toMatchObject({ virtualNow: seconds(2), playing: false });
+  expect(await session.pull()).toMatchObject({ virtualNow: seconds(2), isPlaying: false });
   await dispatchCommand(page, createKillCommand(r1));
   expect(await dispatchCommand(page, createKillCommand(r2))).toBe(false);
   expect(notice()).toBe("The puzzle allows only one move. Undo a move first.");

@@ -1,7 +1,7 @@
 // Tests puzzles on a headless page: move limits, outcomes, links and reloads.
 
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
 import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
@@ -32,7 +32,7 @@ it("starts paused when its file is dropped on a playing run", async () => {
   await page.session.play();
   await openFile(page, new File([JSON.stringify(findPuzzleFile("one-cut"))], "mine.json"));
   await followed(page).stands("waiting", 0);
-  expect(await page.session.pull()).toMatchObject({ virtualNow: seconds(2), playing: false, cuts: [] });
+  expect(await page.session.pull()).toMatchObject({ virtualNow: seconds(2), isPlaying: false, disconnectedLinks: [] });
 });
 
 it("explains that the wrong replica answered the search", async () => {
@@ -95,9 +95,9 @@ it("shares an unsolved puzzle by name, or in full if it came from a file", () =>
 
 it("never shows a time that misses its limit as one that meets it", () => {
   const { puzzle: rules } = puzzle("two-leaders");
-  const shown = (reading: number) => formatGoalMetric(rules, present(rules.goal[0], "a requirement"), reading);
-  expect(shown(2.98)).toMatchObject({ value: "2.9 s", wanted: "at least 3 s", isMet: false });
-  expect(shown(3)).toMatchObject({ value: "3 s", isMet: true, share: 1 });
+  const shown = (reading: number) => formatGoalMetric(rules, assertDefined(rules.goal[0], "a requirement"), reading);
+  expect(shown(2.98)).toMatchObject({ value: "2.9 s", targetText: "at least 3 s", isMet: false });
+  expect(shown(3)).toMatchObject({ value: "3 s", isMet: true, progress: 1 });
 });
 
 it.each([{ goal: [] }, { until: seconds(0) }])("refuses a link whose puzzle has %j", (change) => {

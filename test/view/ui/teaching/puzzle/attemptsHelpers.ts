@@ -1,5 +1,5 @@
 import { expect, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { isLoadedPuzzle } from "../../../../../src/view/ui/files/scenarios/loadedPuzzle.ts";
@@ -11,7 +11,7 @@ import { createHeadlessPage, type HeadlessPage } from "../../../../support/headl
 
 export const [r1, r2] = [replicaId(1), replicaId(2)];
 
-export const puzzle = (name: string) => present(loadBuiltInPuzzle(name), "a puzzle");
+export const puzzle = (name: string) => assertDefined(loadBuiltInPuzzle(name), "a puzzle");
 
 /** Follows the puzzle that is open on `page`, as its panel does. */
 export function followed(page: HeadlessPage) {

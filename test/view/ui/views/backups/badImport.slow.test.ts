@@ -1,6 +1,6 @@
 // Opens the bad import on a headless page, and checks its story and the costs that it shows against the run.
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import type { RestorePoint } from "../../../../../src/model/protocol/backups/backups.ts";
@@ -20,13 +20,13 @@ import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 
 async function openAndDelete(deleteAt = 26.1) {
   const page = await createHeadlessPage();
-  const ask = () => page.session.ask("backups", "Tents");
+  const ask = () => page.session.query("backups", "Tents");
   const seek = async (second: number) => {
     await page.session.seek(seconds(second));
     await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(second)));
     return ask();
   };
-  const restore = (point: RestorePoint | undefined) => restoreCluster(page, present(point, "a point"), "Tents");
+  const restore = (point: RestorePoint | undefined) => restoreCluster(page, assertDefined(point, "a point"), "Tents");
   await startBadImport(page);
   await seek(deleteAt);
   await dispatchCommand(page, { kind: "deleteCategory", client: clientId(1), category: "Tents" });
@@ -38,7 +38,7 @@ it.each([26.1, 106.1, 206.1, 326.1].slice(0, caseCount(4, 2)))(
   async (deleteAt) => {
     const { seek, restore, noticed } = await openAndDelete(deleteAt);
     expect(noticed.at - (noticed.backups.at(-1)?.to ?? 0)).toBeLessThan(seconds(10));
-    const best = present(
+    const best = assertDefined(
       listOfferedPoints(noticed, true).findLast(({ items }) => items > 0),
       "a good point",
     );
@@ -82,11 +82,11 @@ it("refuses a point whose cost has grown or whose backup has expired", async () 
 
 it("reaches the last good write by key and by an imprecise tap", async () => {
   const points = listOfferedPoints((await openAndDelete()).noticed, true);
-  const best = present(
+  const best = assertDefined(
     points.findLast(({ items }) => items > 0),
     "a good point",
   );
-  const next = present(findPointForKey(points, best, "ArrowRight"), "the next point");
+  const next = assertDefined(findPointForKey(points, best, "ArrowRight"), "the next point");
   expect(next.items).toBe(0);
   expect(findPointForKey(points, next, "PageDown")).toBe(best);
   expect(findPointForKey(points, best, "Tab")).toBeUndefined();

@@ -34,7 +34,7 @@ const SITE_OUTAGE: readonly TimedCommand[] = [
 ];
 
 async function openCompare(parts: Parameters<typeof renderApp>[0] = {}, commands = SITE_OUTAGE) {
-  const app = await renderApp({ frame: { ...picture, playing: true }, ...parts });
+  const app = await renderApp({ frame: { ...picture, isPlaying: true }, ...parts });
   const open = await app.session.inputs();
   app.session.inputs = () => Promise.resolve({ ...open, inputs: { ...open.inputs, commands } });
   await chooseView(app.user, "Compare modes");
@@ -60,14 +60,14 @@ describe("comparing the modes", () => {
     await screen.findByRole("dialog", { name: "Test my cluster" });
     await user.keyboard("{Escape}");
     await screen.findByRole("region", { name: "Compare" });
-    expect(session.frame.playing).toBe(false);
+    expect(session.frame.isPlaying).toBe(false);
     await user.keyboard("{Escape}");
-    expect([store.getState().view, session.frame.playing]).toEqual(["stage", true]);
+    expect([store.getState().view, session.frame.isPlaying]).toEqual(["stage", true]);
   });
 
   it("opens from the switcher, shows the results and pauses the open run until it closes", async () => {
     const { user, dialog, session } = await openCompare();
-    expect(session.frame.playing).toBe(false);
+    expect(session.frame.isPlaying).toBe(false);
     const table = await tableIn(dialog);
     expect(dialog.textContent).toContain(
       "every mode from 3.000 s. Leaderless is a separate cluster, simulated from the start",
@@ -119,7 +119,7 @@ describe("comparing the modes", () => {
     }
     expect(within(dialog).getByRole("list", { name: "What the metrics mean" }).childElementCount).toBe(7);
     await user.click(screen.getByRole("button", { name: "Back to the cluster" }));
-    await waitFor(() => expect(session.frame.playing).toBe(true));
+    await waitFor(() => expect(session.frame.isPlaying).toBe(true));
   });
 
   it.runIf(isLongSuite)("updates the table and conclusion when columns are added or edited", async () => {

@@ -7,8 +7,8 @@ import {
   type ComparedRun,
   type ComparisonRequest,
   comparedSettingsOf,
-  inEveryMode,
   type RunMeasures,
+  settingsForEveryMode,
 } from "../../../../../src/model/protocol/comparison.ts";
 import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
@@ -31,7 +31,7 @@ import { completedRuns, namedColumns } from "../../../../../src/view/ui/views/co
 import { healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { buildClientFigures, buildRequestCounts } from "../../../../support/runMeasures.ts";
 
-const MODES = inEveryMode(DEFAULT_CLUSTER);
+const MODES = settingsForEveryMode(DEFAULT_CLUSTER);
 
 function frameWith(parts: Partial<Frame>): Frame {
   return { ...healthyTrio, ...parts };
@@ -182,7 +182,7 @@ function comparedRun(name: string, parts: Partial<ComparedRun> = {}): ComparedRu
       settings: comparedSettingsOf(DEFAULT_CLUSTER),
       runHash: "00112233aabbccdd",
     },
-    ...{ measures, points: [], aims: [], ignored: [], ...parts },
+    ...{ measures, points: [], targets: [], ignored: [], ...parts },
   };
 }
 
@@ -241,22 +241,22 @@ describe("exporting the table", () => {
 describe("notes on faults aimed at the leader", () => {
   const aim = (found: number | undefined) => ({
     at: seconds(6),
-    verb: "crash" as const,
-    was: replicaId(1),
-    found: found === undefined ? undefined : replicaId(found),
+    action: "crash" as const,
+    originalTarget: replicaId(1),
+    target: found === undefined ? undefined : replicaId(found),
   });
 
   it("list the runs in which a different replica was hit", () => {
     const order: ComparisonRequest = { kind: "settings", columns: MODES, inputs: inputsOf(), since: "here", ...span };
     const runs = MODES.map((settings, position) =>
-      comparedRun(settings.mode, { settings, aims: [aim([1, 3, undefined, 1][position])] }),
+      comparedRun(settings.mode, { settings, targets: [aim([1, 3, undefined, 1][position])] }),
     );
     expect(describeDifferentTargets(completedRuns(namedColumns(order, runs)))).toEqual([
       "crash at 6.000 s: r1 in the current run, r3 in Quorum and nobody in Synchronous",
     ]);
     expect(describeDifferentTargets(completedRuns(namedColumns(order, runs.slice(0, 1))))).toEqual([]);
     // A run simulated from the beginning also reports commands before the playhead.
-    const [own, other] = [runs[0], comparedRun("quorum", { aims: [{ ...aim(2), at: seconds(1) }, aim(1)] })];
+    const [own, other] = [runs[0], comparedRun("quorum", { targets: [{ ...aim(2), at: seconds(1) }, aim(1)] })];
     expect(
       describeDifferentTargets([own, other].flatMap((run) => (run === undefined ? [] : [{ title: run.name, run }]))),
     ).toEqual(["crash at 1.000 s: r1 in the current run, r2 in quorum"]);

@@ -1,7 +1,7 @@
 // Checks that the sentences summarising a comparison agree with its metrics.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { micros, seconds } from "../../../../../src/base/units.ts";
 import { formatFindings } from "../../../../../src/data/comparison/comparisonSummary.ts";
@@ -11,8 +11,8 @@ import {
   type ComparedRun,
   type ComparedSettings,
   comparedSettingsOf,
-  inEveryMode,
   type RunMeasures,
+  settingsForEveryMode,
 } from "../../../../../src/model/protocol/comparison.ts";
 import { kindOfCluster, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
@@ -40,7 +40,7 @@ const order = { kind: "settings", columns: [], inputs, since: "here", ...span } 
 function runsOf(columns: readonly ComparedSettings[], measures: readonly Partial<RunMeasures>[]): readonly NamedRun[] {
   const runs = columns.map(
     (settings, position): ComparedRun => ({
-      ...{ name: settings.mode, settings, voters: 3, inputs, runHash: "00112233aabbccdd", points: [], aims: [] },
+      ...{ name: settings.mode, settings, voters: 3, inputs, runHash: "00112233aabbccdd", points: [], targets: [] },
       ignored: [],
       measures: { ...CALM_MEASURES, ...measures[position] },
     }),
@@ -48,7 +48,7 @@ function runsOf(columns: readonly ComparedSettings[], measures: readonly Partial
   return completedRuns(namedColumns({ ...order, columns: runs.map((run) => run.settings) }, runs));
 }
 
-const MODES = inEveryMode(DEFAULT_CLUSTER).filter((column) => kindOfCluster(column) === "led");
+const MODES = settingsForEveryMode(DEFAULT_CLUSTER).filter((column) => kindOfCluster(column) === "led");
 const LEADERLESS = { ...comparedSettingsOf(DEFAULT_CLUSTER), mode: "leaderless" } as const;
 const darkSite = runsOf(MODES, [
   { lost: 10, clientWriteP50: 25.1 },
@@ -77,7 +77,10 @@ describe("the state before the comparison", () => {
     const [first, ...others] = runsOf(MODES, []);
     // A write acknowledged 3 s into the comparison belongs to the backlog if its latency is well above 3 s.
     const runs = (writeMs: number) => [
-      { ...present(first, "a run"), run: { ...present(first, "a run").run, points: [{ ...point, at, writeMs }] } },
+      {
+        ...assertDefined(first, "a run"),
+        run: { ...assertDefined(first, "a run").run, points: [{ ...point, at, writeMs }] },
+      },
       ...others,
     ];
     expect(describeBacklogWrites(runs(2_990), order.from)).toBe("");
@@ -100,7 +103,7 @@ describe("summarizeLostWrites", () => {
 
 const anySettings = fc
   .record({
-    mode: fc.constantFrom(...inEveryMode(DEFAULT_CLUSTER).map(({ mode }) => mode)),
+    mode: fc.constantFrom(...settingsForEveryMode(DEFAULT_CLUSTER).map(({ mode }) => mode)),
     writeQuorum: fc.integer({ min: 1, max: 3 }),
     readQuorum: fc.integer({ min: 1, max: 3 }),
     readPolicy: fc.constantFrom("any" as const, "leader" as const, "quorum" as const, "linearizable" as const),
@@ -183,7 +186,7 @@ describe("the conclusion", () => {
     const config = { ...inputs.config, workload: { ...inputs.config.workload, ...NO_TRAFFIC } };
     const comparer = new RunComparer({ ...order, columns: MODES, inputs: { ...inputs, config } }, datasetByName);
     comparer.advance();
-    const idle = present(comparer.result?.[0], "the first run").measures;
+    const idle = assertDefined(comparer.result?.[0], "the first run").measures;
     expect(conclude(runsOf(MODES, [idle, idle, idle]))[0]).toMatch(
       /^No requests were sent.*Other traffic.*Write panel/,
     );
@@ -233,7 +236,7 @@ describe("the conclusion", () => {
         const random = { ...order, columns: chosen, inputs: { ...inputs, config: defaultRun(seed), commands } };
         const comparer = new RunComparer(random, datasetByName);
         comparer.advance();
-        const runs = completedRuns(namedColumns(random, present(comparer.result, "the result")));
+        const runs = completedRuns(namedColumns(random, assertDefined(comparer.result, "the result")));
         expect(runs.map(({ run }) => run.settings)).toEqual(chosen);
         expect(findFalseConclusions(concludeRuns(runs, order), runs)).toEqual([]);
       }),

@@ -1,6 +1,6 @@
 // Tests comparisons that repeat the open run's faults: their period, their notes and their links.
 import { expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
@@ -8,7 +8,7 @@ import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import { replay } from "../../../../../src/model/history/replay.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
-import { inEveryMode } from "../../../../../src/model/protocol/comparison.ts";
+import { settingsForEveryMode } from "../../../../../src/model/protocol/comparison.ts";
 import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import {
@@ -27,7 +27,7 @@ import { completedRuns, namedColumns } from "../../../../../src/view/ui/views/co
 import { r1, r2, r3 } from "../../../../support/frames.ts";
 
 const config = defaultRun(47);
-const MODES = inEveryMode(config.cluster);
+const MODES = settingsForEveryMode(config.cluster);
 const CRASH: Command = { kind: "crash", replicaId: r1 };
 
 function openRun(...timed: readonly (readonly [number, Command])[]): OpenRun {
@@ -45,7 +45,7 @@ function compare(open: OpenRun, basis: "faults" | "here" | "beginning") {
   const order = buildSettingsComparison(open, MODES, basis, "10");
   const comparer = new RunComparer(order, datasetByName);
   comparer.advance();
-  return { order, runs: completedRuns(namedColumns(order, present(comparer.result, "the result"))) };
+  return { order, runs: completedRuns(namedColumns(order, assertDefined(comparer.result, "the result"))) };
 }
 
 it("covers the faults and their repairs, and adds no fault", () => {

@@ -1,13 +1,13 @@
 // Tests which search results the conflict view shows, and how it shortens descriptions.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { conflictsIn } from "../../../../../src/model/observers/leaderless/conflictOutcomes.ts";
 import type { ItemPayload } from "../../../../../src/model/protocol/item.ts";
 import { selectResultRows, stripSharedSentences } from "../../../../../src/view/ui/views/conflicts/resultRows.ts";
 import { runPartitionedWorkload } from "../../../../support/divergedClusters.ts";
 
-const conflict = present(conflictsIn(runPartitionedWorkload(1, "lastWrite").state).shown, "a conflict");
-const both = present(
+const conflict = assertDefined(conflictsIn(runPartitionedWorkload(1, "lastWrite").state).selected, "a conflict");
+const both = assertDefined(
   conflict.outcomes.find(({ rule }) => rule === "siblings"),
   "both",
 );
@@ -15,11 +15,11 @@ const both = present(
 /** The rows shown when the conflicting item has rank `place`, or is not found. */
 function withItemAt(place: number | undefined) {
   const [answer = []] = both.answers;
-  const own = present(answer[0], "the item itself");
+  const own = assertDefined(answer[0], "the item itself");
   const others = answer.slice(2).map((found, at) => ({ ...found, id: `other-${at}` }));
-  const filler = Array.from({ length: 5 }, (_, at) => ({ ...present(others[0], "another"), id: `more-${at}` }));
+  const filler = Array.from({ length: 5 }, (_, at) => ({ ...assertDefined(others[0], "another"), id: `more-${at}` }));
   const made = place === undefined ? filler : filler.with(place - 1, own);
-  return selectResultRows(conflict, { ...both, answers: [made] }, 0).map((row) => [row.place, row.text]);
+  return selectResultRows(conflict, { ...both, answers: [made] }, 0).map((row) => [row.rank, row.text]);
 }
 
 describe("selectResultRows", () => {

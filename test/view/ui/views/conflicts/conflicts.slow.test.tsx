@@ -1,7 +1,7 @@
 // Tests the view that compares conflict resolution rules after a partition.
 import { screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { conflictsIn } from "../../../../../src/model/observers/leaderless/conflictOutcomes.ts";
@@ -22,12 +22,12 @@ const TITLES = ["Last write wins", "Keep both", "Average both", "Newest model wi
 /** Renders the app after a partition that left two versions of an item. */
 async function renderAfterConflict() {
   const conflicts = conflictsIn(runPartitionedWorkload(1, "lastWrite").state);
-  const { id, texts } = present(conflicts.shown, "a conflict");
+  const { id, texts } = assertDefined(conflicts.selected, "a conflict");
   const [earlier, later] = texts;
   if (earlier === undefined || later === undefined) throw new Error("two texts are expected");
   const conflict = { at: seconds(3), since: seconds(1), id, count: 2, texts: [earlier, later] } as const;
-  const { cuts: _, groups: __, ...whole } = leaderlessFive;
-  const app = await renderApp({ frame: { ...whole, conflict, cuts: [], groups: [] }, shows: "plain" });
+  const { disconnectedLinks: _, groups: __, ...whole } = leaderlessFive;
+  const app = await renderApp({ frame: { ...whole, conflict, disconnectedLinks: [], groups: [] }, shows: "plain" });
   app.session.conflictsNow = conflicts;
   return { ...app, conflict };
 }
@@ -39,7 +39,7 @@ describe("the conflict rules view", () => {
     const picture = await screen.findByRole("region", { name: "Conflict resolution" });
     expect(picture).toHaveFocus();
     const columns = await within(picture).findByRole("group", { name: "Conflict rule" });
-    expect(session.conflictsAsked.at(-1)).toMatchObject({ at: conflict.at, told: conflict.id });
+    expect(session.conflictsAsked.at(-1)).toMatchObject({ at: conflict.at, preferredId: conflict.id });
     const buttons = TITLES.map((name) => within(columns).getByRole("button", { name: new RegExp(`^${name}`) }));
     expect(buttons.map((button) => button.getAttribute("aria-pressed"))).toEqual(["true", "false", "false", "false"]);
     // Each column has two searches, except the last, because both versions use the same embedding model.
@@ -80,7 +80,7 @@ describe("the conflict rules view", () => {
 
   it("drops a partition's conflict after a seek to the time before it", async () => {
     const { user, session, emit } = await renderAfterConflict();
-    await emit({ cuts: [{ from: replicaId(1), to: replicaId(2) }], virtualNow: seconds(5) });
+    await emit({ disconnectedLinks: [{ from: replicaId(1), to: replicaId(2) }], virtualNow: seconds(5) });
     await user.keyboard("q");
     const columns = await screen.findByRole("group", { name: "Conflict rule" });
     session.conflictsNow = new FakeSession().conflictsNow;
@@ -108,16 +108,16 @@ describe("the conflict rules view", () => {
 
   it("turns to the followed product while it has a conflict, as does the toolbar's verdict", async () => {
     const { user, session, emit } = await renderApp({ frame: leaderlessFive, shows: "plain" });
-    const followed: FollowedItem = {
+    const followedItem: FollowedItem = {
       ...{ id: "p-007", shard: 0, latest: undefined, prices: [], copies: [], messages: [], operations: [] },
       ...{ step: undefined, isAtStep: false, hasLaterFault: false, stepCount: 0 },
       conflict: [3, 2].map((number) => ({ number, payload: undefined, repeatsPrice: false })),
     };
     await user.keyboard("q");
-    await emit({ followed, verdicts: healthyTrio.verdicts });
+    await emit({ followedItem, verdicts: healthyTrio.verdicts });
     await waitFor(() => expect(session.conflictsAsked.at(-1)?.id).toBe("p-007"));
     expect(getVerdict()).toHaveTextContent("conflicting writes");
-    await emit({ followed: { ...followed, conflict: [] } });
+    await emit({ followedItem: { ...followedItem, conflict: [] } });
     expect(getVerdict()).not.toHaveTextContent("conflict");
   });
 

@@ -2,7 +2,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import type { UserEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../../src/drill/drillLink.ts";
 import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
@@ -43,7 +43,7 @@ const expectNoRepeats = (tasks: readonly string[]) => expect(new Set(tasks).size
 
 it("starts with the form, pauses the run, ignores its keys, and resumes it afterwards", async () => {
   const { user, session, store, emit } = await renderDrill(undefined);
-  await emit({ playing: true });
+  await emit({ isPlaying: true });
   await user.click(button("Test my cluster"));
   await user.click(await screen.findByRole("button", { name: "Cancel" }));
   expect(store.getState().view).toBe("stage");
@@ -51,12 +51,12 @@ it("starts with the form, pauses the run, ignores its keys, and resumes it after
   await user.click(await screen.findByRole("button", { name: "Run the drill" }));
   await complete();
   await emit();
-  expect(session.frame.playing).toBe(false);
+  expect(session.frame.isPlaying).toBe(false);
   expect(screen.queryByRole("region", { name: "Time" })).toBeNull();
   await user.keyboard("k ");
-  expect([session.commands, session.frame.playing, store.getState().view]).toEqual([[], false, "drill"]);
+  expect([session.commands, session.frame.isPlaying, store.getState().view]).toEqual([[], false, "drill"]);
   await user.keyboard("{Escape}");
-  expect([store.getState().view, session.frame.playing]).toEqual(["stage", true]);
+  expect([store.getState().view, session.frame.isPlaying]).toEqual(["stage", true]);
 });
 
 it("fills in as results arrive, and continues after a cancel without repeating a run", async () => {
@@ -85,7 +85,7 @@ it("opens a result on the stage, and returns to the same cell and the user's run
   await user.click(button("Watch"));
   const card = await runCard();
   expect(card).toHaveTextContent(/The leader is isolated with a client.*acknowledged writes are lost/);
-  expect(session.frame).toMatchObject({ playing: true, config: { cluster: { mode: "asynchronous" } } });
+  expect(session.frame).toMatchObject({ isPlaying: true, config: { cluster: { mode: "asynchronous" } } });
   await user.click(within(card).getByRole("button", { name: "Back to the table" }));
   await waitFor(() => expect(button("Watch")).toHaveFocus());
   expect(button(/^The leader is isolated/)).toHaveAttribute("aria-expanded", "true");
@@ -99,10 +99,10 @@ async function watchDuringRestore() {
   await complete();
   let finish = () => {};
   void queueRunChange(app.services, () => new Promise<void>((resolve) => (finish = resolve)));
-  await app.emit({ opening: { reached: seconds(1), end: seconds(600) } });
+  await app.emit({ loadProgress: { reachedAt: seconds(1), end: seconds(600) } });
   await watch(app.user, /^The leader crashes/);
   const finishRestore = async () => {
-    await app.emit({ opening: undefined });
+    await app.emit({ loadProgress: undefined });
     await act(async () => finish());
     await act(() => queueRunChange(app.services, async () => undefined));
   };
@@ -111,7 +111,7 @@ async function watchDuringRestore() {
 
 it("lets the user's run finish opening before it opens a result", async () => {
   const { session, finishRestore } = await watchDuringRestore();
-  expect(session.frame.opening).toBeDefined();
+  expect(session.frame.loadProgress).toBeDefined();
   await finishRestore();
   expect(await runCard()).toHaveTextContent("The leader crashes");
 });
@@ -140,7 +140,7 @@ it("gives a paused scenario back paused, at the user's speed and without new und
   const { user, services, session, store, emit } = await renderDrill(undefined);
   const lesson = { ...(await session.inputs()), name: "mine", title: "Mine", about: "", speed: 1 };
   await act(() => startLesson(services, lesson));
-  await emit({ playing: false, playbackRate: 0.5 });
+  await emit({ isPlaying: false, playbackRate: 0.5 });
   const { undoRuns } = store.getState();
   await user.click(button("Test my cluster"));
   await user.click(await screen.findByRole("button", { name: "Run the drill" }));
@@ -153,7 +153,7 @@ it("gives a paused scenario back paused, at the user's speed and without new und
   await waitFor(() => expect(store.getState().scenario).toBe(lesson));
   await emit();
   await user.click(button("Back to the cluster"));
-  expect(session.frame).toMatchObject({ playing: false, playbackRate: 0.5 });
+  expect(session.frame).toMatchObject({ isPlaying: false, playbackRate: 0.5 });
   expect(store.getState().undoRuns).toEqual(undoRuns);
 });
 
@@ -164,7 +164,7 @@ it("withdraws the figures of a run that restarts with other settings, and keeps 
   await watch(user, /^The leader is isolated/);
   const card = await runCard();
   // The fake session forgets the script, without which the restart would start a plain run.
-  vi.spyOn(session, "inputs").mockResolvedValueOnce(present(session.opened.at(-1), "the drill's run"));
+  vi.spyOn(session, "inputs").mockResolvedValueOnce(assertDefined(session.opened.at(-1), "the drill's run"));
   await act(() => restartWithConfig(services, 5, (config) => config));
   expect(card).toHaveTextContent("apply only to the run as it was opened");
   while (store.getState().undoRuns[0]?.scenario === undefined) await act(() => restartRun(services));

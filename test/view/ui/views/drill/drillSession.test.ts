@@ -2,7 +2,7 @@
 import "fake-indexeddb/auto";
 import { IDBFactory } from "fake-indexeddb";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import type { LinkedCluster } from "../../../../../src/drill/drillLink.ts";
 import { TrialStorage } from "../../../../../src/view/storage/trialStorage.ts";
 import { DrillSession } from "../../../../../src/view/ui/views/drill/drillSession.ts";
@@ -60,7 +60,7 @@ describe("the selected cell", () => {
 describe("the workers", () => {
   it("finish a search that starts behind a long table first", async () => {
     const { drill, workers, listStatuses } = openSession([ASYNC, FIVE, SEVEN], 10);
-    drill.search(present(drill.store.getState().table?.value.columns[0], "a column"), false);
+    drill.search(assertDefined(drill.store.getState().table?.value.columns[0], "a column"), false);
     await expect.poll(() => workers.finished).toHaveLength(10);
     workers.allowed = 40;
     await expect.poll(listStatuses).toEqual(["running", "complete"]);
@@ -110,7 +110,7 @@ describe("a reload", () => {
     vi.stubEnv("REPLICASCOPE_BUILD_ID", "two");
     const second = await computeAndStore();
     expect(second.workers.finished.length).toBeGreaterThan(
-      present(first.drill.store.getState().table, "a table").value.totalRuns,
+      assertDefined(first.drill.store.getState().table, "a table").value.totalRuns,
     );
   });
 

@@ -24,11 +24,11 @@ function span(member: string, state: MemberSpan["state"], from: number, to?: num
 
 it("counts from the fault, and leaves out most of a wait in which nothing changes", () => {
   const spans = [span("r1", "down", 0, 10), span("r1", "wrong", 10), span("r2", "correct", 0)];
-  const { rows, ticks, others } = buildMemberChart({ ...RUN, spans }, "replica");
+  const { rows, ticks, omittedText } = buildMemberChart({ ...RUN, spans }, "replica");
   expect(ticks.map(({ text }) => text)).toEqual(["0 s", "10 s", "20 s"]);
   expect(rows[0]?.description).toBe("Down from 0 s to 10 s. Lacks up to 236 of 243 items from 10 s on.");
   expect(rows[0]?.parts.map(({ tone }) => tone)).toEqual(["down", "staysWrong"]);
-  expect(others).toBeUndefined();
+  expect(omittedText).toBeUndefined();
 });
 
 it("explains each narrow state once, and each member's worst answer", () => {
@@ -41,7 +41,7 @@ it("explains each narrow state once, and each member's worst answer", () => {
   ]);
   const { rows, axis } = buildMemberChart({ ...RUN, spans, wrongSeconds: 4 }, "replica");
   expect(axis.to).toBe(RUN.endsAt);
-  expect(rows.map(({ parts }) => parts.map(({ textPlace }) => textPlace))).toEqual([
+  expect(rows.map(({ parts }) => parts.map(({ textPosition }) => textPosition))).toEqual([
     ["below", undefined, "inside", "below", undefined],
     [undefined, undefined, "inside", "below", undefined],
   ]);
@@ -55,7 +55,7 @@ it.each([
   const spans = Array.from({ length: 50 }, (_, at) =>
     span(`m${at + 1}`, at < 50 - wrong ? "correct" : "wrong", 0, undefined, at + 1),
   );
-  const { rows, others } = buildMemberChart({ ...RUN, spans }, "machine");
+  const { rows, omittedText } = buildMemberChart({ ...RUN, spans }, "machine");
   expect(rows.at(-1)?.title).toBe("m50");
-  expect(others).toBe(sentence);
+  expect(omittedText).toBe(sentence);
 });

@@ -1,7 +1,7 @@
 // Replays the drill's runs frame by frame, and checks the headline, the counters, the timeline and the large button.
 import { beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
-import { after, type Micros, millis } from "../../../../../src/base/units.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
+import { addTime, type Micros, millis } from "../../../../../src/base/units.ts";
 import { PRESET_NAMES } from "../../../../../src/data/databases/databaseEntry.ts";
 import { FAILURE_IDS, type FailureId } from "../../../../../src/data/databases/failures.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
@@ -58,7 +58,7 @@ function watch(file: ScenarioFile, drillResult: DrillResult): readonly Screen[] 
   store.patchState({ scenario: { ...scenario, drillResult } });
   const apply = createFrameApplier(store);
   const times = new Set<Micros>(drillResult.moments.map(({ at }) => at));
-  for (let at = scenario.at; at < drillResult.endsAt; at = after(at, FRAME_INTERVAL)) times.add(at);
+  for (let at = scenario.at; at < drillResult.endsAt; at = addTime(at, FRAME_INTERVAL)) times.add(at);
   return [...times]
     .sort((a, b) => a - b)
     .map((at) => {
@@ -66,15 +66,15 @@ function watch(file: ScenarioFile, drillResult: DrillResult): readonly Screen[] 
       const frame =
         run instanceof ShardedRun ? captureShardedFrame(run) : run instanceof InlineRun && captureRunFrame(run);
       if (frame === false) throw new Error("The run is of an unknown kind.");
-      apply({ ...frame, frame, cut: undefined });
+      apply({ ...frame, frame, branchPoint: undefined });
       const state = store.getState();
       return { state, story: withDrillResult(selectShardedStory(state) ?? selectStory(state), state) };
     });
 }
 
 function watchFailure(setup: ClusterSetup, failure: FailureId) {
-  const column = present(planSetups([setup]).columns[0], "a column");
-  const cell = present(
+  const column = assertDefined(planSetups([setup]).columns[0], "a column");
+  const cell = assertDefined(
     column.cells.find(({ id }) => id === failure),
     "a cell",
   );
@@ -145,7 +145,7 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
         if (now < faultAt - FRAME_INTERVAL || failure === "follower-pause" || failure === "controller-down")
           expect(state.stranded, context).toBeUndefined();
       }
-      const last = present(screens.at(-1), "the last screen");
+      const last = assertDefined(screens.at(-1), "the last screen");
       expect({
         atRisk: selectLossFigures(last.state).atRisk,
         lostWrites: countLostWrites(last.state).total,
@@ -166,7 +166,7 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
 });
 
 it("tells the story of Patroni's isolated leader", () => {
-  const { screens, result } = present(watchFailure(PATRONI, "leader-isolated")[0], "a run");
+  const { screens, result } = assertDefined(watchFailure(PATRONI, "leader-isolated")[0], "a run");
   expect(listButtons(screens)).toMatchInlineSnapshot(`
     [
       "Next: the partition",
@@ -188,7 +188,7 @@ it("tells the story of Patroni's isolated leader", () => {
 });
 
 it("names the shard whose leader is isolated", () => {
-  const { screens } = present(watchFailure(SHARDED_REDIS, "leader-isolated")[0], "a run");
+  const { screens } = assertDefined(watchFailure(SHARDED_REDIS, "leader-isolated")[0], "a run");
   expect(screens.map(({ story }) => story.sentence)).toContain(
     "Only c1 can write to shard A, and its writes are at risk.",
   );
@@ -201,19 +201,19 @@ it.each([
   ["cassandra", "disk-loss"],
   ["mongodb", "leader-crash"],
 ] as const)("follows the searches of %s in %s, and announces nothing early", (preset, failure) => {
-  const column = present(planSetups([{ cluster: { preset } }]).columns[0], "a column");
-  const cell = present(
+  const column = assertDefined(planSetups([{ cluster: { preset } }]).columns[0], "a column");
+  const cell = assertDefined(
     column.cells.find(({ id }) => id === failure),
     "a cell",
   );
   // Later seeds move the fault within the repair interval.
-  const trial = runSharedFailureTrial(present(listCellTasks(column, cell, 4).at(-1), "a task"));
+  const trial = runSharedFailureTrial(assertDefined(listCellTasks(column, cell, 4).at(-1), "a task"));
   const { scenario, faultAt, example, endsAt } = trial.searches;
   const result = createSearchResult(trial, column);
   const screens = watch(scenario, result);
   const listTimes = (text: string): readonly Micros[] =>
     screens
-      .filter(({ state, story }) => withDrillResult(story, { ...state, playing: false }).sentence.includes(text))
+      .filter(({ state, story }) => withDrillResult(story, { ...state, isPlaying: false }).sentence.includes(text))
       .map(({ state }) => state.virtualNow);
   expect(screens[0]?.state.virtualNow).toBeGreaterThanOrEqual(faultAt - millis(5_000));
   expect(listTimes("gives a wrong answer")).toEqual(example === undefined ? [] : [example.at]);
@@ -222,7 +222,7 @@ it.each([
 });
 
 it("steps through the shortest way to lose a write", () => {
-  const setup = present(planSetups([PATRONI]).columns[0], "a column").tested;
+  const setup = assertDefined(planSetups([PATRONI]).columns[0], "a column").testedSetup;
   const steps = [
     { kind: "crash", member: "r2" },
     { kind: "partition", members: ["r1"] },
@@ -238,9 +238,9 @@ it("steps through the shortest way to lose a write", () => {
 });
 
 it("returns to the ordinary story and timeline once the user has changed the run", () => {
-  const { screens } = present(watchFailure(RAFT, "leader-isolated")[0], "a run");
-  const { state } = present(screens.at(-1), "the last screen");
-  const scenario = present(state.scenario, "the run");
+  const { screens } = assertDefined(watchFailure(RAFT, "leader-isolated")[0], "a run");
+  const { state } = assertDefined(screens.at(-1), "the last screen");
+  const scenario = assertDefined(state.scenario, "the run");
   const changed = { ...state, undoRuns: [{ inputs: scenario.inputs, at: scenario.at, scenario }] };
   expect(withDrillResult(selectStory(changed), changed)).toBe(selectStory(changed));
   expect(selectVisibleOutages(changed)).toBe(changed.outages);

@@ -1,7 +1,7 @@
 // Watches the drill's runs in a real session, and compares the judge's wrong answer with what the search panel gets.
 
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import type { FailureId } from "../../../../../src/data/databases/failures.ts";
 import { scenarioOfSetup } from "../../../../../src/drill/clusterSetup.ts";
@@ -27,12 +27,12 @@ function waitForPreview({ store }: HeadlessPage): Promise<void> {
 }
 
 async function watch(setup: ClusterSetup, failure: FailureId, searches: Partial<TrialSearches> = {}) {
-  const column = present(planSetups([setup]).columns[0], "a column");
-  const cell = present(
+  const column = assertDefined(planSetups([setup]).columns[0], "a column");
+  const cell = assertDefined(
     column.cells.find(({ id }) => id === failure),
     "a cell",
   );
-  const trial = runSharedFailureTrial(present(listCellTasks(column, cell, 1)[0], "a task"));
+  const trial = runSharedFailureTrial(assertDefined(listCellTasks(column, cell, 1)[0], "a task"));
   const page = await createHeadlessPage(fastClock);
   page.store.patchState({ view: "drill", panelMode: "closed" });
   await watchCell(page, {
@@ -41,8 +41,8 @@ async function watch(setup: ClusterSetup, failure: FailureId, searches: Partial<
     trial: { ...trial, searches: { ...trial.searches, ...searches } },
     side: "searches",
   });
-  const result = present(selectDrillResult(page.store.getState()), "the drill's result");
-  return { page, result, wrong: present(result.wrongAnswer, "a wrong answer") };
+  const result = assertDefined(selectDrillResult(page.store.getState()), "the drill's result");
+  return { page, result, wrong: assertDefined(result.wrongAnswer, "a wrong answer") };
 }
 
 /** The judge prefers missing items as examples, so a script causes the other flaws. */
@@ -76,8 +76,8 @@ it.each<[string, ClusterSetup, FailureId, Partial<TrialSearches>?]>([
   expect(result.moments).toContainEqual({ at: wrong.at, label: "Next: a wrong answer" });
   await Promise.all([waitForPreview(page), seekTo(page, wrong.at)]);
   const state = store.getState();
-  const comparison = await session.ask("search", present(state.query.vector, "a query"), 5);
-  const answer = present(
+  const comparison = await session.query("search", assertDefined(state.query.vector, "a query"), 5);
+  const answer = assertDefined(
     comparison.answers.find(({ replicaId }) => replicaId === state.search.replicaId),
     "an answer",
   );
@@ -96,7 +96,7 @@ it("stops a playing run once, and closes the panel on the way back", async () =>
   const { store, session } = page;
   expect(store.getState().panelMode).toBe("closed");
   await waitForPreview(page);
-  expect(store.getState()).toMatchObject({ playing: false, virtualNow: wrong.at });
+  expect(store.getState()).toMatchObject({ isPlaying: false, virtualNow: wrong.at });
   await session.play();
   await vi.waitFor(() => expect(store.getState().virtualNow).toBeGreaterThan(wrong.at));
   expect(result.headline).toBe("Searches stay wrong.");
@@ -113,7 +113,7 @@ it("stops during the isolation if only isolated clients get wrong answers", asyn
 
 it("says when the replicas agree again", async () => {
   const { page, result } = await watch({ cluster: { preset: "weaviate" } }, "leader-isolated");
-  const moment = present(
+  const moment = assertDefined(
     result.moments.find(({ label }) => label === "Next: the replicas agree"),
     "the agreement",
   );

@@ -25,11 +25,11 @@ it.each([
   [{ mode: "sync", controller: {} }, 30, 24],
 ])("gives %j a capacity of %i, and a load of %i that it can carry", async (cluster, capacity, requests) => {
   const page = await open(cluster);
-  expect(narrateOverload(await page.session.ask("load"), []).sentence).toBe("This cluster has no capacity limit.");
+  expect(narrateOverload(await page.session.query("load"), []).sentence).toBe("This cluster has no capacity limit.");
   await restartUnderHeavyLoad(page);
   await page.session.pause();
   await page.session.seek(seconds(8));
-  const load = await page.session.ask("load");
+  const load = await page.session.query("load");
   expect(narrateOverload(load, []).phase).toBe("calm");
   expect(load.samples.at(-1)?.capacity).toBe(capacity);
   expect(load.samples.at(-1)?.requests).toBe(requests);
@@ -38,7 +38,7 @@ it.each([
 
 it("does not call a paused replica down, or speak of lost capacity without a limit", async () => {
   const paused = [replicaId(2)];
-  expect(narrateOverload(await (await open({})).session.ask("load"), paused, paused)).toMatchObject({
+  expect(narrateOverload(await (await open({})).session.query("load"), paused, paused)).toMatchObject({
     sentence: "r2 is paused.",
     reason: expect.stringContaining("takes no time"),
   });

@@ -1,7 +1,7 @@
 // Opens the rush hour on a headless page, and checks its story against the run.
 
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
@@ -14,7 +14,7 @@ import { redoRun, startDefaultRun, undoRun } from "../../../../../src/view/contr
 import { describeClientLimit, narrateOverload } from "../../../../../src/view/narration/overload/overloadStories.ts";
 import { openView } from "../../../../../src/view/ui/shared/actions/mainViewActions.ts";
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
-import { CURES } from "../../../../../src/view/ui/teaching/cures/cures.ts";
+import { OVERLOAD_REMEDIES } from "../../../../../src/view/ui/teaching/cures/cures.ts";
 import { describeLoadChart } from "../../../../../src/view/ui/views/load/loadSeries.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 
@@ -27,12 +27,12 @@ async function openWithOutage(until: number) {
     await session.seek(seconds(second));
     await vi.waitFor(() => expect(store.getState().virtualNow).toBe(seconds(second)));
     const stopped = store.getState().replicas.flatMap((replica) => (replica.alive ? [] : replica.replicaId));
-    return narrateOverload(await session.ask("load"), stopped);
+    return narrateOverload(await session.query("load"), stopped);
   };
   const apply = (name: string) =>
     changeConfig(page, (config) =>
-      present(
-        CURES.find(({ term }) => term === name),
+      assertDefined(
+        OVERLOAD_REMEDIES.find(({ term }) => term === name),
         name,
       ).createCommand(config, true),
     );
@@ -49,7 +49,7 @@ it("narrates each cure, and the past after seeking", async () => {
   const { page, storyAt, apply } = await openWithOutage(15.5);
   const storm = await storyAt(25);
   expect(storm.sentence).toBe("r3 is back, but most searches fail.");
-  expect(describeLoadChart((await page.session.ask("load")).samples)).toContain(
+  expect(describeLoadChart((await page.session.query("load")).samples)).toContain(
     "At 25 s: attempts 48, capacity 30, goodput 0. r3 down from 5 s to 15 s.",
   );
   await apply("Backoff");
@@ -63,7 +63,7 @@ it("narrates each cure, and the past after seeking", async () => {
   });
   await apply("Queue timeout");
   expect((await storyAt(43)).sentence).toBe("r3 is back, and searches succeed.");
-  expect(describeLoadChart((await page.session.ask("load")).samples)).toContain(
+  expect(describeLoadChart((await page.session.query("load")).samples)).toContain(
     "The retry budget was on from 31 s to 43 s. The queue timeout was on from 38 s to 43 s.",
   );
   expect((await storyAt(14)).sentence).toBe("r3 is down, and searches are failing.");
@@ -108,7 +108,7 @@ it("says that it starts an example run, whereas the load view keeps the open run
   expect(page.store.getState().view).toBe("load");
   expect((await page.session.inputs()).inputs.commands).toHaveLength(2);
   await startRushHour(page);
-  expect(page.store.getState().notice).toMatchObject({ text: expect.stringContaining("example run"), offers: "undo" });
+  expect(page.store.getState().notice).toMatchObject({ text: expect.stringContaining("example run"), action: "undo" });
   expect((await page.session.inputs()).inputs.commands).toHaveLength(0);
 });
 
@@ -130,5 +130,5 @@ it.each([
   await openPreparedRun(page, { ...rushHour, workload }, "load");
   await page.session.seek(seconds(6));
   const { config } = (await page.session.inputs()).inputs;
-  expect(describeClientLimit(await page.session.ask("load"), config.workload)).toEqual(expected);
+  expect(describeClientLimit(await page.session.query("load"), config.workload)).toEqual(expected);
 });

@@ -1,7 +1,7 @@
 // Tests loading and laying out the embedding map, including worker failure and cancellation.
 import { expose } from "comlink";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/protocol/replication/replicaContents.ts";
@@ -28,9 +28,9 @@ const held = REPLICA_ITEM_STATES.indexOf("held");
 
 const two: Holdings = {
   at: healthyTrio.virtualNow,
-  known: { epoch: 3, revision: 4 },
+  cursor: { epoch: 3, revision: 4 },
   size: 2,
-  news: {
+  updates: {
     positions: Uint32Array.of(0, 1),
     ids: ["a", "b"],
     payloads: ["a", "b"].map((name) => ({ kind: "row" as const, name, text: "" })),
@@ -38,12 +38,12 @@ const two: Holdings = {
     dimension: 2,
     areReembedded: [],
   },
-  truth: Uint8Array.of(1, 1),
+  acknowledgedStates: Uint8Array.of(1, 1),
   replicas: [
     {
       replicaId: r1,
       alive: true,
-      standings: Uint8Array.of(held, held),
+      itemStates: Uint8Array.of(held, held),
     },
   ],
 };
@@ -115,11 +115,13 @@ describe("MapLoader", () => {
       throw new Error("out of memory");
     });
     const { feed, mapStore, emit } = await openFeed();
-    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "failed", problem: "out of memory" }));
+    await vi.waitFor(() =>
+      expect(mapStore.getState().loadStatus).toEqual({ kind: "failed", problem: "out of memory" }),
+    );
     expect(ended).toHaveLength(1);
     await emit({ virtualNow: healthyTrio.virtualNow });
     await emit({ runId: healthyTrio.runId + 1 });
-    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    await vi.waitFor(() => expect(mapStore.getState().loadStatus).toEqual({ kind: "shown" }));
     expect(feed.model.isLaidOut).toBe(true);
     feed.close();
   });
@@ -127,7 +129,7 @@ describe("MapLoader", () => {
   it("computes the projection on the main thread if the worker fails to load", async () => {
     const ended = stubWorkers(failToLoad);
     const { feed, mapStore } = await openFeed();
-    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    await vi.waitFor(() => expect(mapStore.getState().loadStatus).toEqual({ kind: "shown" }));
     expect(feed.model.isLaidOut).toBe(true);
     expect(ended).toHaveLength(1);
     feed.close();
@@ -135,8 +137,8 @@ describe("MapLoader", () => {
 
   it("asks again at once after a seek", async () => {
     stubWorkers(failToLoad);
-    const { feed, mapStore, emit, session } = await openFeed(two, { playing: false });
-    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    const { feed, mapStore, emit, session } = await openFeed(two, { isPlaying: false });
+    await vi.waitFor(() => expect(mapStore.getState().loadStatus).toEqual({ kind: "shown" }));
     const holdings = vi.spyOn(session.answers, "holdings");
     await emit({ virtualNow: ZERO });
     expect(holdings).toHaveBeenCalledOnce();
@@ -146,10 +148,10 @@ describe("MapLoader", () => {
   it("terminates the worker when the map closes", async () => {
     const ended = stubWorkers(() => never);
     const { feed, mapStore } = await openFeed();
-    await vi.waitFor(() => expect(mapStore.getState().stage).toMatchObject({ kind: "laying" }));
+    await vi.waitFor(() => expect(mapStore.getState().loadStatus).toMatchObject({ kind: "laying" }));
     feed.close();
     await vi.waitFor(() => expect(ended).toHaveLength(1));
-    expect(mapStore.getState().stage).toMatchObject({ kind: "laying" });
+    expect(mapStore.getState().loadStatus).toMatchObject({ kind: "laying" });
   });
 });
 
@@ -160,7 +162,7 @@ it("polls less often for a large sharded cluster", async () => {
   const { feed, emit, session } = await openFeed(two, captureShardedFrame(run));
   const { replicas: _, ...items } = two;
   const size = 50_000;
-  session.storeItemsNow = { ...items, size, truth: new Uint8Array(size), shards: new Uint8Array(size) };
+  session.storeItemsNow = { ...items, size, acknowledgedStates: new Uint8Array(size), shards: new Uint8Array(size) };
   const asksAfter = async (virtualNow: number, wait: number) => {
     await emit({ virtualNow: seconds(virtualNow) });
     await vi.advanceTimersByTimeAsync(wait);
@@ -176,7 +178,7 @@ it("polls less often for a large sharded cluster", async () => {
 const thirty: Holdings = {
   ...two,
   size: 30,
-  news: {
+  updates: {
     positions: Uint32Array.from({ length: 30 }, (_, at) => at),
     ids: Array.from({ length: 30 }, (_, at) => `row-${at}`),
     payloads: Array.from({ length: 30 }, (_, at) => ({ kind: "row" as const, name: `Row ${at}`, text: "" })),
@@ -184,8 +186,8 @@ const thirty: Holdings = {
     dimension: 2,
     areReembedded: [],
   },
-  truth: new Uint8Array(30).fill(1),
-  replicas: two.replicas.map((replica) => ({ ...replica, standings: new Uint8Array(30).fill(held) })),
+  acknowledgedStates: new Uint8Array(30).fill(1),
+  replicas: two.replicas.map((replica) => ({ ...replica, itemStates: new Uint8Array(30).fill(held) })),
 };
 
 describe("neighbour-preserving layouts", () => {
@@ -204,7 +206,7 @@ describe("neighbour-preserving layouts", () => {
           asked.push({ onProgress: (share) => onProgress(share), resolve, reject });
         }),
     );
-    return { asked, ended, layout: () => present(asked[1], "the layout worker") };
+    return { asked, ended, layout: () => assertDefined(asked[1], "the layout worker") };
   }
 
   it("replace the PCA layout when ready, and report their accuracy", async () => {
@@ -214,14 +216,14 @@ describe("neighbour-preserving layouts", () => {
     expect(feed.model.isLaidOut).toBe(true);
     expect(feed.model.isArranged).toBe(false);
     await layout().onProgress(0.5);
-    expect(mapStore.getState().arrangement).toEqual({ kind: "working", share: 0.5 });
+    expect(mapStore.getState().arrangement).toEqual({ kind: "working", progress: 0.5 });
     const places = Float64Array.from({ length: 60 }, (_, at) => at);
-    layout().resolve({ places, kept: 0.8 });
-    await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "there", kept: 0.8 }));
+    layout().resolve({ coordinates: places, keptFraction: 0.8 });
+    await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "there", keptFraction: 0.8 }));
     expect(feed.model.isArranged).toBe(true);
-    expect(feed.model.places.subarray(0, 60)).toEqual(places);
+    expect(feed.model.coordinates.subarray(0, 60)).toEqual(places);
     await layout().onProgress(0.9);
-    expect(mapStore.getState().arrangement).toEqual({ kind: "there", kept: 0.8 });
+    expect(mapStore.getState().arrangement).toEqual({ kind: "there", keptFraction: 0.8 });
     feed.close();
   });
 
@@ -241,7 +243,7 @@ describe("neighbour-preserving layouts", () => {
     const { asked } = twoWorkers();
     const { feed, mapStore, emit, session } = await openFeed(thirty);
     await vi.waitFor(() => expect(asked).toHaveLength(2));
-    session.holdingsNow = { ...two, known: { epoch: 4, revision: 1 } };
+    session.holdingsNow = { ...two, cursor: { epoch: 4, revision: 1 } };
     await emit({ runId: healthyTrio.runId + 1 });
     await vi.waitFor(() => expect(asked).toHaveLength(3));
     expect(mapStore.getState().arrangement).toEqual({ kind: "none" });

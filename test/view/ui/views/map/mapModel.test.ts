@@ -32,9 +32,9 @@ function makeUpdate({ epoch = 1, size, news = {}, truth, first, second }: Update
     Uint8Array.from(standings, (one) => REPLICA_ITEM_STATES.indexOf(one));
   return {
     at: ZERO,
-    known: { epoch, revision: 1 },
+    cursor: { epoch, revision: 1 },
     size,
-    news: {
+    updates: {
       positions: Uint32Array.from(positions),
       ids: positions.map((position) => `item-${position}`),
       payloads: positions.map((position) => ({ kind: "row" as const, name: `Item ${position}`, text: "" })),
@@ -42,10 +42,10 @@ function makeUpdate({ epoch = 1, size, news = {}, truth, first, second }: Update
       dimension: 2,
       areReembedded: [],
     },
-    truth: Uint8Array.from(truth, (one) => ACKNOWLEDGED_ITEM_STATES.indexOf(one)),
+    acknowledgedStates: Uint8Array.from(truth, (one) => ACKNOWLEDGED_ITEM_STATES.indexOf(one)),
     replicas: [
-      { replicaId: r1, alive: true, standings: bytes(first) },
-      { replicaId: r2, alive: true, standings: bytes(second) },
+      { replicaId: r1, alive: true, itemStates: bytes(first) },
+      { replicaId: r2, alive: true, itemStates: bytes(second) },
     ],
   };
 }
@@ -62,8 +62,9 @@ describe("MapModel", () => {
   it.each([false, true])("draws two models' items in separate spaces while both exist (stacked: %s)", (isStacked) => {
     const model = new MapModel(false);
     const first = makeUpdate({ ...three, truth: ["true", "true", "true"] });
-    const reembed = (...areReembedded: boolean[]) => model.take({ ...first, news: { ...first.news, areReembedded } });
-    model.take(first);
+    const reembed = (...areReembedded: boolean[]) =>
+      model.update({ ...first, updates: { ...first.updates, areReembedded } });
+    model.update(first);
     const spots = [0, 0, 1, 1, 2, 0];
     model.arrange(
       (id) => [spots[2 * Number(id.at(-1))] ?? 0, spots[2 * Number(id.at(-1)) + 1] ?? 0],
@@ -71,52 +72,52 @@ describe("MapModel", () => {
     );
     model.stackSpaces(isStacked);
     reembed(false, true, false);
-    const isIn = (name: "first" | "second") =>
+    const isIn = (name: "firstModel" | "secondModel") =>
       [0, 1, 2].map((position) => {
         const { left = 0, right = 0, top = 0, bottom = 0 } = model.spaces?.[name] ?? {};
-        const [x = 0, y = 0] = model.places.slice(2 * position);
+        const [x = 0, y = 0] = model.coordinates.slice(2 * position);
         return left < x && x < right && top < y && y < bottom;
       });
-    expect([isIn("first"), isIn("second")]).toEqual([
+    expect([isIn("firstModel"), isIn("secondModel")]).toEqual([
       [true, false, true],
       [false, true, false],
     ]);
     expect(model.itemsByModel).toEqual([2, 1]);
     reembed(true, true, true);
     expect(model.spaces).toBeUndefined();
-    expect([...model.places.slice(0, 6)]).toEqual(spots);
+    expect([...model.coordinates.slice(0, 6)]).toEqual(spots);
   });
 
   it("colours the items of the second embedding model, as long as they have such an embedding", () => {
     const model = new MapModel(false);
     const first = makeUpdate(three);
     const filled = () => [0, 1, 2].map((position) => model.pointsOf("all").fillOf?.(position) !== undefined);
-    model.take({ ...first, news: { ...first.news, areReembedded: [false, true, false] } });
+    model.update({ ...first, updates: { ...first.updates, areReembedded: [false, true, false] } });
     expect(filled()).toEqual([false, true, false]);
-    model.take(first);
+    model.update(first);
     expect(filled()).toEqual([false, false, false]);
   });
 
   it("distinguishes lost writes from staleness that will heal", () => {
     const model = new MapModel(false);
-    model.take(makeUpdate(three));
-    expect([0, 1, 2].map((position) => model.standingAt(r2, position))).toEqual(["missing", "lost", "lost"]);
+    model.update(makeUpdate(three));
+    expect([0, 1, 2].map((position) => model.itemStateAt(r2, position))).toEqual(["missing", "lost", "lost"]);
     expect(model.countOf(r2, "lost")).toBe(2);
-    expect([0, 1, 2].map((position) => model.standingAt("all", position))).toEqual(["missing", "lost", "lost"]);
+    expect([0, 1, 2].map((position) => model.itemStateAt("all", position))).toEqual(["missing", "lost", "lost"]);
     const healing = new MapModel(false);
-    healing.take(makeUpdate({ ...three, truth: ["true", "true", "deleted"] }));
-    expect([0, 1, 2].map((position) => healing.standingAt(r2, position))).toEqual(["missing", "outdated", "ghost"]);
+    healing.update(makeUpdate({ ...three, truth: ["true", "true", "deleted"] }));
+    expect([0, 1, 2].map((position) => healing.itemStateAt(r2, position))).toEqual(["missing", "outdated", "ghost"]);
   });
 
   it("positions items once it has a projection, including items added later", () => {
     const model = new MapModel(false);
-    model.take(makeUpdate(three));
+    model.update(makeUpdate(three));
     expect(model.isLaidOut).toBe(false);
-    expect(model.placeOf(Float32Array.of(1, 0))).toBeUndefined();
+    expect(model.coordinatesOf(Float32Array.of(1, 0))).toBeUndefined();
     model.layOut(computePlaneSync(model.rows, 2));
-    const placed = (position: number) => [model.places[2 * position], model.places[2 * position + 1]];
-    expect(placed(0)).toEqual(model.placeOf(Float32Array.of(1, 0)));
-    model.take(
+    const placed = (position: number) => [model.coordinates[2 * position], model.coordinates[2 * position + 1]];
+    expect(placed(0)).toEqual(model.coordinatesOf(Float32Array.of(1, 0)));
+    model.update(
       makeUpdate({
         ...three,
         size: 4,
@@ -126,38 +127,41 @@ describe("MapModel", () => {
         second: [...three.second, "onItsWay"],
       }),
     );
-    expect(placed(3)).toEqual(model.placeOf(Float32Array.of(0, -1)));
+    expect(placed(3)).toEqual(model.coordinatesOf(Float32Array.of(0, -1)));
     expect(model.positions.get("item-3")).toBe(3);
     expect(model.rowOf(0)).toEqual(Float32Array.of(1, 0));
   });
 
   it("applies an arrangement, places new items between their neighbours, and rotates all together", () => {
     const model = new MapModel(false);
-    model.take(makeUpdate({ ...three, news: { 0: [1, 0], 1: [0, 1], 2: [0.9, 0.1] } }));
+    model.update(makeUpdate({ ...three, news: { 0: [1, 0], 1: [0, 1], 2: [0.9, 0.1] } }));
     const spots: Readonly<Record<string, readonly [number, number]>> = { "item-0": [4, 4], "item-1": [-9, 2] };
     model.arrange((id) => spots[id], Float64Array.of(4, 4, -9, 2));
     expect(model.isArranged).toBe(true);
-    const placed = (position: number) => [model.places[2 * position] ?? 0, model.places[2 * position + 1] ?? 0];
+    const placed = (position: number) => [
+      model.coordinates[2 * position] ?? 0,
+      model.coordinates[2 * position + 1] ?? 0,
+    ];
     expect(placed(0)).toEqual([4, 4]);
     // The new item lies on the line between its two neighbours.
     const [x = 0, y = 0] = placed(2);
     expect((y - 2) / (x + 9)).toBeCloseTo(2 / 13, 6);
-    model.turnTo({ cosine: 0, sine: 1, mirror: 1 });
+    model.rotateTo({ cosine: 0, sine: 1, mirror: 1 });
     expect(placed(0)).toEqual([-4, 4]);
-    expect(placed(2)).toEqual(model.placeOf(model.rowOf(2)));
+    expect(placed(2)).toEqual(model.coordinatesOf(model.rowOf(2)));
     expect(model.extent).toEqual({ left: -4, right: -2, top: -9, bottom: 4 });
   });
 
   it("changes only the cache keys of the affected maps", () => {
     const model = new MapModel(false);
-    model.take(makeUpdate(three));
+    model.update(makeUpdate(three));
     model.layOut(computePlaneSync(model.rows, 2));
     const keys = () => [model.keyOf(r1), model.keyOf(r2), model.keyOf("all")] as const;
     const [version, before] = [model.version, keys()];
-    model.take(makeUpdate({ ...three, news: {} }));
+    model.update(makeUpdate({ ...three, news: {} }));
     expect(model.version).toBe(version);
     expect(keys()).toEqual(before);
-    model.take(makeUpdate({ ...three, news: {}, second: ["held", "outdated", "ghost"] }));
+    model.update(makeUpdate({ ...three, news: {}, second: ["held", "outdated", "ghost"] }));
     expect(model.version).toBe(version + 1);
     const after = keys();
     expect(after[0]).toBe(before[0]);
@@ -167,9 +171,9 @@ describe("MapModel", () => {
 
   it("resets for a new run", () => {
     const model = new MapModel(false);
-    model.take(makeUpdate(three));
+    model.update(makeUpdate(three));
     model.layOut(computePlaneSync(model.rows, 2));
-    model.take(
+    model.update(
       makeUpdate({ epoch: 2, size: 1, news: { 0: [0, 1] }, truth: ["true"], first: ["held"], second: ["held"] }),
     );
     expect(model.isLaidOut).toBe(false);
@@ -182,7 +186,7 @@ describe("MapModel", () => {
       [one, 1],
       [other, 2],
     ] as const) {
-      model.take(makeUpdate({ ...three, epoch }));
+      model.update(makeUpdate({ ...three, epoch }));
       model.layOut(computePlaneSync(model.rows, 2));
     }
     expect(one.keyOf(r1)).not.toBe(other.keyOf(r1));
@@ -195,7 +199,7 @@ describe("MapModel", () => {
       const embedded = embedColour(name);
       if (!embedded.ok) throw new Error(embedded.message);
       model.dimension = embedded.vector.length;
-      return model.placeOf(embedded.vector) ?? [Number.NaN, Number.NaN];
+      return model.coordinatesOf(embedded.vector) ?? [Number.NaN, Number.NaN];
     };
     expect(place("white")[1]).toBeLessThan(place("black")[1]);
     expect(place("gray")[0]).toBe(place("silver")[0]);
@@ -209,7 +213,7 @@ describe("MapModel", () => {
 describe("a hovered item", () => {
   it("describes its state on each replica", () => {
     const model = new MapModel(false);
-    model.take(makeUpdate({ ...three, first: ["held", "held", "held"], second: ["held", "missing", "onItsWay"] }));
+    model.update(makeUpdate({ ...three, first: ["held", "held", "held"], second: ["held", "missing", "onItsWay"] }));
     expect([0, 1, 2].map((position) => describeItemState(model, "all", position))).toEqual([
       "",
       "has not reached r2 yet",
@@ -229,7 +233,7 @@ describe("visible items", () => {
     const model = new MapModel(false);
     const size = 300;
     const held = Array.from({ length: size }, (): ReplicaItemState => "held");
-    model.take(
+    model.update(
       makeUpdate({
         size,
         news: Object.fromEntries(held.map((_, at) => [at, [at % 2, 1]])),
@@ -238,13 +242,13 @@ describe("visible items", () => {
         second: held,
       }),
     );
-    for (let at = 0; at < size; at += 1) model.places.set([at, 5], 2 * at);
+    for (let at = 0; at < size; at += 1) model.coordinates.set([at, 5], 2 * at);
     const fit = { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 };
-    expect(listVisibleItems(model, fit, model.standingsOf("all"), 1_000, 10)).toHaveLength(300);
-    expect(listVisibleItems(model, { ...fit, shiftX: -100 }, model.standingsOf("all"), 50, 10)).toEqual(
+    expect(listVisibleItems(model, fit, model.itemStatesOf("all"), 1_000, 10)).toHaveLength(300);
+    expect(listVisibleItems(model, { ...fit, shiftX: -100 }, model.itemStatesOf("all"), 50, 10)).toEqual(
       Array.from({ length: 51 }, (_, at) => 100 + at),
     );
-    expect(listVisibleItems(model, fit, model.standingsOf("all"), 1_000, 4)).toEqual([]);
+    expect(listVisibleItems(model, fit, model.itemStatesOf("all"), 1_000, 4)).toEqual([]);
   });
 });
 

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { pairs } from "d3";
 import fc from "fast-check";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { PHONE_SEARCHES } from "../../../../../src/data/classroom/phoneSearches.ts";
 import { setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
@@ -82,15 +82,15 @@ it("draws the path, the links and the results of each replica's own search", asy
         { seed, cluster: { leader: "r1", searchIndex: { ...WEAK, m, ef } }, ...(isStale && STALE) },
         text,
       );
-      const vector = present(page.store.getState().query.vector, "the query");
-      const { answers, truth } = await page.session.ask("search", vector, 5);
+      const vector = assertDefined(page.store.getState().query.vector, "the query");
+      const { answers, trueNearest } = await page.session.query("search", vector, 5);
       for (const { replicaId, neighbours } of answers.slice(0, 2)) {
         const side = await findSide(`r${replicaId}`);
-        const { steps } = present(await page.session.ask("searchPath", replicaId, vector, 5), "the path");
+        const { steps } = assertDefined(await page.session.query("searchPath", replicaId, vector, 5), "the path");
         const returned = marksOf(side, "returned", "wrong");
         expect(idsOf(returned)).toEqual(idsOf(neighbours));
         const missed = marksOf(side, "missed", "absent");
-        expect(idsOf(missed)).toEqual(idsOf(truth).filter((id) => !idsOf(neighbours).includes(id)));
+        expect(idsOf(missed)).toEqual(idsOf(trueNearest).filter((id) => !idsOf(neighbours).includes(id)));
         for (const [better, worse] of pairs(returned))
           expect(better.distance).toBeLessThanOrEqual(worse.distance + 1e-6);
 
@@ -110,18 +110,18 @@ it("chooses the query whose answers differ most", async () => {
   const page = await createPage();
   await open(page, { seed: 8, cluster: { leader: "r1", searchIndex: WEAK }, workload: { writesPerSecond: 0 } }, "tent");
   const vectors = PHONE_SEARCHES.map((text) =>
-    present(createTextQuery({ dataset: "products", embedding: "meaning" }, text).vector, text),
+    assertDefined(createTextQuery({ dataset: "products", embedding: "meaning" }, text).vector, text),
   );
   const unshared = [];
   for (const vector of vectors) {
-    const [one = [], other = []] = (await page.session.ask("search", vector, 5)).answers.map(({ neighbours }) =>
+    const [one = [], other = []] = (await page.session.query("search", vector, 5)).answers.map(({ neighbours }) =>
       idsOf(neighbours),
     );
     unshared.push(one.filter((id) => !other.includes(id)).length);
   }
   const most = unshared.indexOf(Math.max(...unshared));
   expect(most).toBeGreaterThan(0);
-  expect((await page.session.ask("pairedSearch", [r1, r2], vectors, 5)).chosen).toBe(most);
+  expect((await page.session.query("pairedSearch", [r1, r2], vectors, 5)).queryIndex).toBe(most);
 });
 
 describe("in free play", () => {
@@ -208,7 +208,7 @@ describe("in free play", () => {
       cleanup();
       page.store.patchState({ view: "stage", mapPair: undefined });
       const { vector } = createTextQuery({ dataset: "products", embedding: "meaning" }, "wireless music");
-      const comparison = await page.session.ask("search", present(vector, "the query"), 5);
+      const comparison = await page.session.query("search", assertDefined(vector, "the query"), 5);
       render(
         <AppContext value={page}>
           <PairOffer comparison={comparison} />
@@ -217,7 +217,7 @@ describe("in free play", () => {
       return screen.queryByRole("button", { name: "Compare r1 and r2 side by side" });
     };
     expect(await offerFor(undefined)).toBeNull();
-    await userEvent.click(present(await offerFor(WEAK), "the offer"));
+    await userEvent.click(assertDefined(await offerFor(WEAK), "the offer"));
     expect(page.store.getState()).toMatchObject({ view: "map", mapPair: [r1, r2] });
     act(() => page.store.patchState(({ runId }) => ({ runId: runId + 1 })));
     expect(screen.queryByRole("button")).toBeNull();
@@ -232,7 +232,7 @@ async function openQuestion(name: string, from = 0) {
   const page = await createPage();
   const { runId } = page.store.getState();
   const { lessonProgress } = await stopAt(at, "asking");
-  await page.session.open(scenario.inputs, present(getStopTime(lessonProgress), "the question's time"));
+  await page.session.open(scenario.inputs, assertDefined(getStopTime(lessonProgress), "the question's time"));
   await vi.waitFor(() => expect(page.store.getState().runId).not.toBe(runId));
   page.store.patchState({ scenario, lessonProgress });
   render(

@@ -32,7 +32,7 @@ async function open() {
   }
   const app = await renderPart(<Diagram />);
   const answer = (text: string) => act(async () => waiting.shift()?.resolve(text));
-  await app.emit({ playing: false, virtualNow: seconds(60) });
+  await app.emit({ isPlaying: false, virtualNow: seconds(60) });
   while (waiting.length > 0) await answer("late");
   return { ...app, waiting, answer };
 }
@@ -55,7 +55,7 @@ describe("a diagram", () => {
     await wait(DIM_DELAY_MS);
     await emit({ virtualNow: seconds(10) });
     await answer("middle");
-    await emit({ playing: true, virtualNow: seconds(11) });
+    await emit({ isPlaying: true, virtualNow: seconds(11) });
     expect(diagram()).toHaveAttribute("data-outdated");
     expect(diagram()).toHaveTextContent(UPDATING_TEXT);
     expect(story().textContent).toBe(UPDATING_TEXT);
@@ -68,7 +68,7 @@ describe("a diagram", () => {
   it("is never busy during playback, however slow the answers are", async () => {
     const { emit, answer } = await open();
     for (const time of [61, 70, 170]) {
-      await emit({ playing: true, virtualNow: seconds(time) });
+      await emit({ isPlaying: true, virtualNow: seconds(time) });
       await wait(1_000);
       expect(diagram()).toHaveAttribute("aria-busy", "false");
       await answer(`at ${time}`);
@@ -78,7 +78,7 @@ describe("a diagram", () => {
 
   it("is busy after a change of branch during playback", async () => {
     const { emit, store } = await open();
-    await emit({ playing: true, travelled: { ...store.getState().travelled, branch: 7 } });
+    await emit({ isPlaying: true, extent: { ...store.getState().extent, branch: 7 } });
     expect(diagram()).toHaveAttribute("aria-busy", "true");
   });
 

@@ -1,7 +1,7 @@
 // The ring diagram agrees with real runs, and keeps a lesson's answers hidden until they are due.
 import { act, render, screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
@@ -26,19 +26,19 @@ const LEAVE: Command = { kind: "removeMachine", machine: replicaId(2) };
 
 /** Changes the machines of the lesson's cluster, and runs until the moves have finished. */
 function runChange(placement: Placement, seed: number, virtualNodes: number, commands: readonly Command[]) {
-  const shards = { ...present(config.shards, "the lesson's shards"), placement, virtualNodes };
+  const shards = { ...assertDefined(config.shards, "the lesson's shards"), placement, virtualNodes };
   const run = createMonitoredShardedRun({ ...config, seed, shards }, tinyDataset);
   for (const command of commands) run.command(command);
   run.runUntil(seconds(4));
   const frame = captureShardedFrame(run);
-  const sharded = present(frame.sharded, "a sharded frame");
+  const sharded = assertDefined(frame.sharded, "a sharded frame");
   expect(sharded.moves).toEqual([]);
-  return { run, frame, arrived: sharded.arrived, ring: buildHashRing(sharded, frame.config) };
+  return { run, frame, arrived: sharded.completedMoves, ring: buildHashRing(sharded, frame.config) };
 }
 
 function listOwners(arcs: readonly RingArc[], position: number) {
   return arcs
-    .filter(({ from, at }) => [position, position - 1].some((one) => one > from && one <= at))
+    .filter(({ from, position: at }) => [position, position - 1].some((one) => one > from && one <= at))
     .map(({ machine }) => machine);
 }
 
@@ -50,10 +50,10 @@ describe.each([
   it("each shard is on its host's arc, and exactly the shards on the taken arcs have moved", () => {
     const { ring, arrived } = runChange("ring", seed, virtualNodes, commands);
     expect(arrived).not.toEqual([]);
-    for (const [shard, { at, hasMoved }] of ring.shards.entries()) {
+    for (const [shard, { position, hasMoved }] of ring.shards.entries()) {
       const destinations = arrived.filter((move) => move.shard === shard).map(({ to }) => to);
-      expect(listOwners(ring.arcs, at)).toEqual(ring.actual.after[shard]);
-      expect(listOwners(ring.takenArcs, at)).toEqual(destinations);
+      expect(listOwners(ring.arcs, position)).toEqual(ring.actual.after[shard]);
+      expect(listOwners(ring.reassignedArcs, position)).toEqual(destinations);
       expect(hasMoved).toBe(destinations.length > 0);
     }
   });
@@ -87,13 +87,15 @@ it("lists the shards that moved to a new machine in the column of their placemen
 
 it("lays out the same virtual nodes as a real run that has them", () => {
   const { frame } = runChange("ring", config.seed, 1, [JOIN]);
-  const layout = layOutRing(present(frame.sharded, "a sharded frame"), frame.config, 16);
+  const layout = layOutRing(assertDefined(frame.sharded, "a sharded frame"), frame.config, 16);
   expect(layout.arcs).toHaveLength(80);
   expect(runChange("ring", config.seed, 16, [JOIN]).ring).toMatchObject(layout);
 });
 
 it("separates labels across the top of the ring, and leaves a lone label in place", () => {
-  const labels = spreadLabels([{ at: 0.99 }, { at: 0.5 }, { at: 0.01 }], 0.1).map(({ labelAt }) => labelAt);
+  const labels = spreadLabels([{ position: 0.99 }, { position: 0.5 }, { position: 0.01 }], 0.1).map(
+    ({ labelAt }) => labelAt,
+  );
   expect(labels).toEqual([expect.closeTo(0.05), 0.5, expect.closeTo(0.95)]);
 });
 

@@ -1,7 +1,7 @@
 // Tests the space-time diagram and its "Why?" explanations, including those opened from search results.
 import { screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
@@ -27,19 +27,22 @@ const written = recordChronicle(
     limit: 10_000,
   },
 );
-const elected = present(
+const elected = assertDefined(
   written.events.find(({ facts }) => facts.some(({ fact }) => fact.kind === "becameLeader")),
   "an election",
 );
-const { explanation } = present(explain(written, { kind: "event", at: elected.at, event: elected.id }), "its reasons");
+const { explanation } = assertDefined(
+  explain(written, { kind: "event", at: elected.at, event: elected.id }),
+  "its reasons",
+);
 
 async function opened() {
   const app = await renderApp();
-  const { runId, travelled } = await app.session.pull();
-  const chronicle: Chronicle = { runId, branch: travelled.branch, ...written };
+  const { runId, extent } = await app.session.pull();
+  const chronicle: Chronicle = { runId, branch: extent.branch, ...written };
   app.session.chronicleNow = chronicle;
   app.session.explanationNow = explanation;
-  await app.emit({ virtualNow: millis(2_450), travelled: { ...travelled, end: millis(2_450) }, playing: false });
+  await app.emit({ virtualNow: millis(2_450), extent: { ...extent, end: millis(2_450) }, isPlaying: false });
   return app;
 }
 
@@ -107,13 +110,13 @@ describe("the space-time diagram", () => {
     const comparison: SearchComparison = {
       at: seconds(5),
       k: 5,
-      truth: [found],
+      trueNearest: [found],
       answers: [
         { ...answer, replicaId: r1 },
         { ...answer, replicaId: r2 },
         { ...answer, replicaId: r3, neighbours: [] },
       ],
-      standing: [{ id: item.id, version, deleted: false, lost: false }],
+      latestItems: [{ id: item.id, version, deleted: false, isLost: false }],
     };
     const { user, session } = await renderApp({ comparison });
     session.explanationNow = explanation;
@@ -132,13 +135,13 @@ describe("the space-time diagram", () => {
       return { id, score: 1, version, item: { id, payload, embedding, version } };
     };
     const [known, forgotten] = [found("p-001", 9), found("p-002", 10)];
-    const truth = [known, forgotten];
+    const trueNearest = [known, forgotten];
     const comparison: SearchComparison = {
       at: seconds(5),
       k: 5,
-      truth,
+      trueNearest,
       answers: [{ replicaId: r1, alive: true, neighbours: [], vectorCount: 0 }],
-      standing: truth.map(({ id, version }) => ({ id, version, deleted: false, lost: true })),
+      latestItems: trueNearest.map(({ id, version }) => ({ id, version, deleted: false, isLost: true })),
     };
     const { user, session, emit } = await renderApp({ comparison });
     session.explanationNow = explanation;
@@ -148,7 +151,7 @@ describe("the space-time diagram", () => {
     await user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     const [why, ...more] = await screen.findAllByRole("button", { name: "Why? The item is lost on r1" });
     expect(more).toEqual([]);
-    await user.click(present(why, "the cell of the loss that is known"));
+    await user.click(assertDefined(why, "the cell of the loss that is known"));
     expect(await screen.findByRole("region", { name: "Why" })).toBeVisible();
     expect(session.whyAsked).toEqual([{ kind: "fact", at: seconds(4), sequence: loss.sequence }]);
   });
@@ -161,12 +164,12 @@ describe("the space-time diagram", () => {
     const comparison: SearchComparison = {
       at: seconds(5),
       k: 5,
-      truth: [found],
+      trueNearest: [found],
       answers: [
         { replicaId: r1, alive: true, neighbours: [found], vectorCount: 1 },
         { replicaId: r2, alive: true, neighbours: [], vectorCount: 1, unanswered: ["c-1"] },
       ],
-      standing: [{ id: "c-1", version, deleted: false, lost: false }],
+      latestItems: [{ id: "c-1", version, deleted: false, isLost: false }],
     };
     const { user } = await renderApp({ comparison });
     await user.type(await screen.findByRole("textbox", { name: "Search products" }), "rust{Enter}");

@@ -13,10 +13,10 @@ const MAX_LISTED_EVENTS = 100;
 interface ElectionsRowProps {
   readonly row: Extract<FeedRow, { readonly kind: "elections" }>;
   readonly context: NarrationContext;
-  readonly isLater: boolean;
+  readonly isAfterPlayhead: boolean;
 }
 
-export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
+export function ElectionsRow({ row, context, isAfterPlayhead }: ElectionsRowProps) {
   const [isOpen, setOpen] = useState(false);
   const listId = useId();
   const { events, elections } = row;
@@ -25,7 +25,7 @@ export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
   const unlistedCount = events.length - MAX_LISTED_EVENTS;
   const Icon = isOpen ? ChevronDown : ChevronRight;
   return (
-    <EventLine event={events[0]} isLater={isLater}>
+    <EventLine event={events[0]} isAfterPlayhead={isAfterPlayhead}>
       <div>
         <div className="line gap-0 tops">
           <button
@@ -38,7 +38,7 @@ export function ElectionsRow({ row, context, isLater }: ElectionsRowProps) {
             <Icon size={16} strokeWidth={2.5} aria-hidden="true" />
             {text}
           </button>
-          <WhyButton question={{ kind: "fact", at, sequence }} about={text} />
+          <WhyButton question={{ kind: "fact", at, sequence }} eventText={text} />
         </div>
         {isOpen ? (
           <ol className="pad-y-1 pad-x-3 quiet plain" id={listId} aria-label="Failed elections, newest first">

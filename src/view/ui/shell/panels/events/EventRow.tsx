@@ -36,7 +36,7 @@ export function LossIcon({ isWarning }: { readonly isWarning: boolean }): ReactN
 interface EventLineProps {
   readonly event: ClusterEvent;
   /** True if the event is after the playhead. */
-  readonly isLater: boolean;
+  readonly isAfterPlayhead: boolean;
   readonly isWarning?: boolean;
   readonly children: ReactNode;
 }
@@ -45,32 +45,32 @@ interface EventLineProps {
 const CLASS_BY_IMPORTANCE = { turn: "ink strong", step: "quiet", routine: "faint" } as const;
 
 /** A row in the list of events: the time of `event`, followed by `children`. */
-export function EventLine({ event, isLater, isWarning, children }: EventLineProps) {
+export function EventLine({ event, isAfterPlayhead, isWarning, children }: EventLineProps) {
   return (
     <li
-      className={`rows pairs small ${isLater ? "faint" : isWarning ? "warning strong" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
+      className={`rows pairs small ${isAfterPlayhead ? "faint" : isWarning ? "warning strong" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
     >
-      {isLater ? <span className="only-read">Upcoming: </span> : null}
+      {isAfterPlayhead ? <span className="only-read">Upcoming: </span> : null}
       <span className="faint to-right">{formatClock(event.at)}</span>
       {children}
     </li>
   );
 }
 
-interface RowProps extends Pick<EventLineProps, "event" | "isLater"> {
+interface RowProps extends Pick<EventLineProps, "event" | "isAfterPlayhead"> {
   readonly context: NarrationContext;
 }
 
-export function EventRow({ event, context, isLater }: RowProps) {
+export function EventRow({ event, context, isAfterPlayhead }: RowProps) {
   const text = describeEvent(event, context);
   const isWarning = isAtRisk(event, context);
   return (
-    <EventLine event={event} isLater={isLater} isWarning={isWarning}>
+    <EventLine event={event} isAfterPlayhead={isAfterPlayhead} isWarning={isWarning}>
       <span>
         {isLossOrViolation(event) ? <LossIcon isWarning={isWarning} /> : null}
         {text}
         {isExplainable(event) ? (
-          <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} about={text} />
+          <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} eventText={text} />
         ) : null}
       </span>
     </EventLine>

@@ -15,11 +15,11 @@ import { WritesRow } from "./WritesRow.tsx";
 
 const MAX_VISIBLE_ROWS = 200;
 
-function Omitted({ left, which }: { readonly left: number; readonly which: "older" | "newer" }) {
-  if (left === 0) return null;
+function Omitted({ count, side }: { readonly count: number; readonly side: "older" | "newer" }) {
+  if (count === 0) return null;
   return (
     <p className="note">
-      {formatCount(left)} {which} {left === 1 ? "event was" : "events were"} omitted.
+      {formatCount(count)} {side} {count === 1 ? "event was" : "events were"} omitted.
     </p>
   );
 }
@@ -36,7 +36,7 @@ function PlayheadMarker() {
 
 /** Sequence number of the last event before the playhead; undefined while the playhead is at the end of the run. */
 function useSequenceAtPlayhead(): number | undefined {
-  return useView(({ virtualNow, travelled }) => (virtualNow < travelled.end ? travelled.fact : undefined));
+  return useView(({ virtualNow, extent }) => (virtualNow < extent.end ? extent.lastSequence : undefined));
 }
 
 interface RowProps {
@@ -48,37 +48,37 @@ interface RowProps {
 function Row({ row, context, isLater }: RowProps) {
   switch (row.kind) {
     case "event":
-      return <EventRow event={row.event} context={context} isLater={isLater} />;
+      return <EventRow event={row.event} context={context} isAfterPlayhead={isLater} />;
     case "losses":
     case "unknown":
-      return <WritesRow row={row} context={context} isLater={isLater} />;
+      return <WritesRow row={row} context={context} isAfterPlayhead={isLater} />;
     case "elections":
-      return <ElectionsRow row={row} context={context} isLater={isLater} />;
+      return <ElectionsRow row={row} context={context} isAfterPlayhead={isLater} />;
   }
 }
 
 interface RowsProps {
   readonly rows: readonly FeedRow[];
-  readonly fact: number | undefined;
+  readonly sequence: number | undefined;
 }
 
-function Rows({ rows, fact }: RowsProps) {
+function Rows({ rows, sequence }: RowsProps) {
   const list = useRef<HTMLOListElement>(null);
   const context = useNarrationContext();
   const now = useView((state) => state.virtualNow);
-  const playing = useView((state) => state.playing);
-  useScrollToPlayhead(list, { now, playing, isBack: fact !== undefined });
-  const isLater = (row: FeedRow) => getRowBounds(row).last.sequence > (fact ?? Number.POSITIVE_INFINITY);
+  const isPlaying = useView((state) => state.isPlaying);
+  useScrollToPlayhead(list, { now, isPlaying, isRewound: sequence !== undefined });
+  const isLater = (row: FeedRow) => getRowBounds(row).last.sequence > (sequence ?? Number.POSITIVE_INFINITY);
   const firstPast = rows.findIndex((row) => !isLater(row));
   return (
     <ol className="rows gap-1 pad-y-2" aria-label="Events, newest first" ref={list}>
       {rows.map((row, index) => (
         <Fragment key={getRowBounds(row).first.sequence}>
-          {fact !== undefined && index === firstPast ? <PlayheadMarker /> : null}
+          {sequence !== undefined && index === firstPast ? <PlayheadMarker /> : null}
           <Row row={row} context={context} isLater={isLater(row)} />
         </Fragment>
       ))}
-      {fact !== undefined && firstPast === -1 ? <PlayheadMarker /> : null}
+      {sequence !== undefined && firstPast === -1 ? <PlayheadMarker /> : null}
     </ol>
   );
 }
@@ -88,27 +88,27 @@ export default function EventsPanel() {
   const feedOmitted = useView((state) => state.feedOmitted);
   const { store } = useServices();
   const { firstFault } = useView(selectClusterKindText);
-  const fact = useSequenceAtPlayhead();
+  const lastEventSequence = useSequenceAtPlayhead();
   const showsRoutineEvents = useView((state) => state.showsRoutineEvents);
   const showRoutine = (isShown: boolean) => store.getState().showRoutineEvents(isShown);
   const lacksElections = useView((state) => state.lacksElections);
   const events = showsRoutineEvents ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
-  const rows = buildFeedRows(events, { fact, lacksElections });
-  const { shown, older, newer } = sliceRowsAround(rows, fact, MAX_VISIBLE_ROWS);
+  const rows = buildFeedRows(events, { lastEventSequence, lacksElections });
+  const { visibleRows, older, newer } = sliceRowsAround(rows, lastEventSequence, MAX_VISIBLE_ROWS);
   return (
     <>
       <div className="line-below">
-        <SwitchField label="Include acknowledgements and responses" on={showsRoutineEvents} onChange={showRoutine} />
+        <SwitchField label="Include acknowledgements and responses" isOn={showsRoutineEvents} onChange={showRoutine} />
       </div>
-      {shown.length === 0 ? (
+      {visibleRows.length === 0 ? (
         <p className="rows quiet starts pad-y-2">No notable events yet. {firstFault} to see what happens.</p>
       ) : (
         <>
-          <Omitted left={newer} which="newer" />
-          <Rows rows={shown.toReversed()} fact={fact} />
+          <Omitted count={newer} side="newer" />
+          <Rows rows={visibleRows.toReversed()} sequence={lastEventSequence} />
         </>
       )}
-      <Omitted left={feedOmitted + older} which="older" />
+      <Omitted count={feedOmitted + older} side="older" />
     </>
   );
 }

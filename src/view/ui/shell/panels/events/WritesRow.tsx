@@ -9,23 +9,23 @@ import { EventLine, LossIcon } from "./EventRow.tsx";
 interface WritesRowProps {
   readonly row: Extract<FeedRow, { readonly kind: "losses" | "unknown" }>;
   readonly context: NarrationContext;
-  readonly isLater: boolean;
+  readonly isAfterPlayhead: boolean;
 }
 
-export function WritesRow({ row, context, isLater }: WritesRowProps) {
+export function WritesRow({ row, context, isAfterPlayhead }: WritesRowProps) {
   const openDialog = useView((state) => state.openDialog);
   const [first] = getRowEvents(row);
   const text = describeFeedRow(row, context);
   const isWarning = isAtRisk(first, context);
   const list = row.kind === "losses" ? "lost" : "failed";
   return (
-    <EventLine event={first} isLater={isLater} isWarning={isWarning}>
+    <EventLine event={first} isAfterPlayhead={isAfterPlayhead} isWarning={isWarning}>
       <span>
         {list === "lost" ? <LossIcon isWarning={isWarning} /> : null}
         {text}
-        <WhyButton question={{ kind: "fact", at: first.at, sequence: first.sequence }} about={text} />{" "}
+        <WhyButton question={{ kind: "fact", at: first.at, sequence: first.sequence }} eventText={text} />{" "}
         {/* The list ends at the playhead. */}
-        {isLater ? null : (
+        {isAfterPlayhead ? null : (
           <LinkButton onPress={() => openDialog({ kind: "writes", list })}>
             List all {isWarning ? "writes at risk" : `${list} writes`}
           </LinkButton>

@@ -1,16 +1,16 @@
 /** Keeps the playhead marker visible in the event list. Manual scrolling suspends this until the next seek. */
 import { type RefObject, useEffect, useRef } from "react";
 
-/** The playhead, at `now` microseconds. `isBack` is true while it is before the end of the run. */
+/** The playhead, at `now` microseconds. `isRewound` is true while it is before the end of the run. */
 interface PlayheadState {
   readonly now: number;
-  readonly playing: boolean;
-  readonly isBack: boolean;
+  readonly isPlaying: boolean;
+  readonly isRewound: boolean;
 }
 
 /** Playback never runs backwards or advances while paused, so either one means that the user moved the playhead. */
 export function hasUserSeeked(previous: PlayheadState, next: PlayheadState): boolean {
-  const isPaused = !previous.playing && !next.playing;
+  const isPaused = !previous.isPlaying && !next.isPlaying;
   return next.now < previous.now || (isPaused && next.now !== previous.now);
 }
 
@@ -51,7 +51,7 @@ function revealMarker(panel: HTMLElement, line: Element | null): void {
 /** Scrolls the panel that contains `list` to the playhead marker, or to the top if there is no marker. */
 export function useScrollToPlayhead(list: RefObject<HTMLElement | null>, playhead: PlayheadState): void {
   const hasUserScrolled = useRef(false);
-  const previous = useRef<PlayheadState>({ now: playhead.now, playing: playhead.playing, isBack: false });
+  const previous = useRef<PlayheadState>({ now: playhead.now, isPlaying: playhead.isPlaying, isRewound: false });
   useEffect(() => {
     const panel = list.current?.closest<HTMLElement>(".panel-body");
     return panel ? watchManualScroll(panel, hasUserScrolled) : undefined;
@@ -61,7 +61,7 @@ export function useScrollToPlayhead(list: RefObject<HTMLElement | null>, playhea
     previous.current = playhead;
     if (hasUserSeeked(last, playhead)) hasUserScrolled.current = false;
     // During live playback, new events appear at the top. Do not scroll away from what the user is reading.
-    const shouldScroll = hasUserSeeked(last, playhead) || playhead.isBack || last.isBack;
+    const shouldScroll = hasUserSeeked(last, playhead) || playhead.isRewound || last.isRewound;
     const panel = list.current?.closest<HTMLElement>(".panel-body");
     if (!shouldScroll || hasUserScrolled.current || !panel) return;
     revealMarker(panel, list.current?.querySelector(".event-now") ?? null);

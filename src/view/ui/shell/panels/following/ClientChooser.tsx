@@ -15,7 +15,7 @@ export function ClientChooser({ client }: { readonly client: ClientId }): ReactN
     store.getState().chooseClient(clients.find((clientId) => shownName(clientId) === name));
   const choices = clients.map(shownName).map((value) => ({ value, label: value }));
   const props = { label: "Client", value: shownName(client), choices, onChoose };
-  if (clients.length > MAX_CLIENT_BUTTONS) return <SelectField row {...props} />;
+  if (clients.length > MAX_CLIENT_BUTTONS) return <SelectField isInline {...props} />;
   return (
     <div className="row">
       <span aria-hidden="true">Client</span>

@@ -1,7 +1,7 @@
 /** The form that rewrites an item or creates one. Both compute a new vector. */
 import { type ReactNode, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import type { ClientId } from "../../../../../base/ids.ts";
-import { describeCutTexts } from "../../../../../data/texts/textFile.ts";
+import { describeTruncatedTexts } from "../../../../../data/texts/textFile.ts";
 import { loadWordTable } from "../../../../../data/wordVectors/wordTable.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
@@ -83,7 +83,7 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
       ({ field, message }) => setProblems({ [toFormFieldName(field)]: message }),
     );
     if (!isSent) return;
-    const truncationNote = describeCutTexts(embedResult?.isCut ? 1 : 0);
+    const truncationNote = describeTruncatedTexts(embedResult?.isTruncated ? 1 : 0);
     if (truncationNote !== undefined) services.store.getState().notify(truncationNote);
     onClose();
   };

@@ -31,7 +31,7 @@ function RetryOffer({ receipt: { requestId, predatesRestore } }: { readonly rece
   return (
     <>
       {retry.warning === undefined ? null : <p className="note">{retry.warning}</p>}
-      <LinkButton isTarget onPress={() => sendItemRequest(services, { kind: "retry", requestId })}>
+      <LinkButton isStandalone onPress={() => sendItemRequest(services, { kind: "retry", requestId })}>
         {retry.label}
       </LinkButton>
     </>

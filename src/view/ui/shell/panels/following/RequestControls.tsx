@@ -84,7 +84,7 @@ export function RequestControls({ item, client, hasPrice }: RequestProps & { rea
       <div className="write-route row wrap apart gap-1">
         <ClientChooser client={client} />
         <SelectField
-          row
+          isInline
           label="Read from"
           value={to === undefined ? BY_READ_POLICY : source}
           choices={[BY_READ_POLICY, ...replicas.map(shownName)]}

@@ -23,11 +23,11 @@ function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): 
     <>
       <SwitchField
         label="Read repair"
-        on={readRepair !== "off"}
+        isOn={readRepair !== "off"}
         onChange={(isOn) => update({ readRepair: isOn ? lastRepair : "off" })}
       />
-      <SwitchField label="Hinted handoff" on={hintedHandoff} onChange={(isOn) => update({ hintedHandoff: isOn })} />
-      <SwitchField label="Anti-entropy" on={antiEntropy} onChange={(isOn) => update({ antiEntropy: isOn })} />
+      <SwitchField label="Hinted handoff" isOn={hintedHandoff} onChange={(isOn) => update({ hintedHandoff: isOn })} />
+      <SwitchField label="Anti-entropy" isOn={antiEntropy} onChange={(isOn) => update({ antiEntropy: isOn })} />
     </>
   );
 }
@@ -38,7 +38,7 @@ export function RunSwitches(): ReactNode {
   if (config === undefined) return null;
   return (
     <div className="write-switches rows halves line-above">
-      <SwitchField label="Other traffic" on={hasTraffic(config.workload)} onChange={perform} />
+      <SwitchField label="Other traffic" isOn={hasTraffic(config.workload)} onChange={perform} />
       {hasLeader(config.cluster) ? null : <RepairSwitches settings={leaderlessConfigOf(config.cluster)} />}
     </div>
   );

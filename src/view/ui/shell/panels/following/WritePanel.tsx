@@ -77,7 +77,7 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
               <RowFinder
                 data={dataset}
                 label="Find another item"
-                showsFirst={false}
+                showsInitialRows={false}
                 onChoose={(row) => services.store.getState().chooseItem(row.id)}
               />
             ) : null}

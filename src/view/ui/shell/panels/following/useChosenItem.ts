@@ -6,9 +6,9 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 /** Makes sure that an item is chosen and that its shard is open. Returns the item once a frame describes it. */
 export function useChosenItem(): FollowedItem | undefined {
   const services = useServices();
-  const item = useView(({ followed, chosenItem }) => (followed?.id === chosenItem ? followed : undefined));
+  const item = useView(({ followedItem, chosenItem }) => (followedItem?.id === chosenItem ? followedItem : undefined));
   const runWithoutItem = useView(({ layout, chosenItem, sharded, shard, runId, config }) =>
-    config && layout.isFollowing && chosenItem === undefined && sharded?.shown === shard ? runId : undefined,
+    config && layout.isFollowing && chosenItem === undefined && sharded?.selectedShard === shard ? runId : undefined,
   );
   useEffect(() => {
     if (runWithoutItem !== undefined) void chooseDefaultItem(services);

@@ -18,7 +18,7 @@ export function useItems(isListed: boolean): ItemList {
   const [problem, setProblem] = useState<string>();
   const load = useCallback(async () => {
     try {
-      const listedItems = isListed ? await session.ask("items") : [];
+      const listedItems = isListed ? await session.query("items") : [];
       setItems([...listedItems].sort((a, b) => a.payload.name.localeCompare(b.payload.name)));
       setProblem(undefined);
     } catch (error) {

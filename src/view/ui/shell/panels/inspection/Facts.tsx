@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
-import type { FactTable } from "../../../../narration/inspection/recordText.ts";
+import type { TextTable } from "../../../../narration/inspection/recordText.ts";
 
 interface FactsProps {
-  readonly table: FactTable;
+  readonly table: TextTable;
   /** A message's fields need no visible title, and their values stand out. */
   readonly isComparison?: boolean;
 }

@@ -18,7 +18,7 @@ import { timeOutEntry } from "../../../views/cluster/stage/timeOutEntry.ts";
 
 function actOnMessage(services: AppServices, action: MessageAction): void {
   const target = selectInspected(services.store.getState());
-  if (target?.kind === "message") void dispatchCommand(services, { kind: "message", flight: target.flight, action });
+  if (target?.kind === "message") void dispatchCommand(services, { kind: "message", flight: target.messageId, action });
 }
 
 function DelayMenu(props: PopupProps): ReactNode {
@@ -48,7 +48,7 @@ export function MessageActions({ onDrop }: { readonly onDrop: () => void }): Rea
   return (
     <div className="inspector-actions buttons">
       <Button onClick={drop}>Drop</Button>
-      <PopupButton opens="menu" popup={DelayMenu}>
+      <PopupButton popupKind="menu" popup={DelayMenu}>
         Delay
         <ChevronDown size="1em" aria-hidden="true" />
       </PopupButton>
@@ -70,11 +70,11 @@ export function ReplicaActions({ replicaId }: { readonly replicaId: ReplicaId })
   ];
   return (
     <div className="inspector-actions buttons">
-      {entries.map(({ id, name, unavailable, perform }) => (
+      {entries.map(({ id, name, unavailableReason, perform }) => (
         <Button
           key={id}
-          title={unavailable}
-          {...ariaButtonProps(unavailable === undefined, () => void perform?.(services))}
+          title={unavailableReason}
+          {...ariaButtonProps(unavailableReason === undefined, () => void perform?.(services))}
         >
           {name}
         </Button>

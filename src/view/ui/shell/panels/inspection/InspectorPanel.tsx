@@ -15,12 +15,12 @@ import { MessageList } from "./MessageList.tsx";
 import "../../../views/parts/stepping/steppingPanel.css";
 import "./inspector.css";
 
-function MessageDetails({ text: { fields, rule, carried } }: { readonly text: MessageText }): ReactNode {
+function MessageDetails({ text: { fields, rule, recordTable } }: { readonly text: MessageText }): ReactNode {
   return (
     <>
       {fields && <Facts table={fields} isComparison />}
       {rule && <p className="quiet">{rule}</p>}
-      {carried && <Facts table={carried} />}
+      {recordTable && <Facts table={recordTable} />}
     </>
   );
 }
@@ -44,7 +44,7 @@ function ReplicaDetails({ text: { facts, tables } }: { readonly text: ReplicaTex
 }
 
 export default function InspectorPanel({ target }: { readonly target: InspectionTarget }): ReactNode {
-  const history = useView(({ runId, travelled }) => `${runId} ${travelled.branch}`);
+  const history = useView(({ runId, extent }) => `${runId} ${extent.branch}`);
   const query = useMemo(() => {
     const readTarget = createInspectionReader(target);
     return async (session: ClusterSession) => ({ history, shown: target, inspection: await readTarget(session) });
@@ -82,7 +82,7 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
       >
         {message && <MessageDetails text={message} />}
         {replica && <ReplicaDetails text={replica} />}
-        {answer?.inspection.fate?.kind === "inFlight" && <MessageActions onDrop={() => heading.current?.focus()} />}
+        {answer?.inspection.outcome?.kind === "inFlight" && <MessageActions onDrop={() => heading.current?.focus()} />}
         {shown?.kind === "replica" && <ReplicaActions replicaId={shown.replicaId} />}
         {answer && <MessageList />}
       </div>

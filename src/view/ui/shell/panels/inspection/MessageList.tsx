@@ -14,7 +14,7 @@ export function MessageList(): ReactNode {
   const services = useServices();
   const { frames } = services;
   const subscribe = useCallback((notify: () => void) => frames.subscribe(notify), [frames]);
-  const frame = useSyncExternalStore(subscribe, () => (frames.latest?.playing ? undefined : frames.latest));
+  const frame = useSyncExternalStore(subscribe, () => (frames.latest?.isPlaying ? undefined : frames.latest));
   if (frame === undefined) return <p className="quiet">Pause to choose a message.</p>;
   const flights = sortByInterest(frame);
   if (flights.length === 0) return <p className="quiet">No message is in flight.</p>;

@@ -19,7 +19,7 @@ export function ClientField(): ReactNode {
   return (
     <SelectField
       label="Searching client"
-      row
+      isInline
       value={shownName(client)}
       choices={clients.map(shownName)}
       onChoose={choose}

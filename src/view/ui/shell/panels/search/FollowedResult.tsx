@@ -20,15 +20,15 @@ export function FollowedTag({ id }: { readonly id: string }): ReactNode {
 
 /** The item's rank on each replica, even where it has dropped out of the results. */
 export function FollowedRanks(): ReactNode {
-  const id = useView(({ followed }) => followed?.id);
-  const name = useView(({ followed }) => followed?.latest?.payload.name);
+  const id = useView(({ followedItem }) => followedItem?.id);
+  const name = useView(({ followedItem }) => followedItem?.latest?.payload.name);
   const comparison = useView((state) => state.comparison);
   const hasDroppedOut = comparison?.answers.some(
     ({ alive, neighbours }) => alive && neighbours.every((neighbour) => neighbour.id !== id),
   );
   const query = useView(({ answeredQuery }) => (hasDroppedOut ? answeredQuery.vector : undefined));
   const { answer: longer } = useRunQuery(
-    useCallback(async (session: ClusterSession) => query && session.ask("search", query, MAX_SEARCH_K), [query]),
+    useCallback(async (session: ClusterSession) => query && session.query("search", query, MAX_SEARCH_K), [query]),
     { intervalMs: POLL_INTERVAL_MS },
   );
   const ranks = id && comparison && describeRanks(id, comparison, longer);

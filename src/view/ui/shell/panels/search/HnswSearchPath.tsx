@@ -28,12 +28,12 @@ const LOADING: PathState = { kind: "loading" };
 function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison): PathState {
   const { session } = useServices();
   const vector = useView((state) => state.answeredQuery.vector);
-  const [result, setResult] = useState<{ readonly of: ReplicaId; readonly answer: PathState }>();
+  const [result, setResult] = useState<{ readonly replicaId: ReplicaId; readonly answer: PathState }>();
   useEffect(() => {
     let isCancelled = false;
     if (replicaId === undefined || vector === undefined) return undefined;
-    const report = (answer: PathState) => isCancelled || setResult({ of: replicaId, answer });
-    session.ask("searchPath", replicaId, vector, comparison.k).then(
+    const report = (answer: PathState) => isCancelled || setResult({ replicaId, answer });
+    session.query("searchPath", replicaId, vector, comparison.k).then(
       (path) => report(path === undefined ? { kind: "exact" } : { kind: "path", path }),
       (error: unknown) => report({ kind: "failed", problem: errorMessage(error) }),
     );
@@ -41,7 +41,7 @@ function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison)
       isCancelled = true;
     };
   }, [session, replicaId, vector, comparison]);
-  return (result?.of === replicaId ? result?.answer : undefined) ?? LOADING;
+  return (result?.replicaId === replicaId ? result?.answer : undefined) ?? LOADING;
 }
 
 function Mark({ mark }: { readonly mark: LayerMark }) {
@@ -107,7 +107,7 @@ export default function HnswSearchPath({ comparison }: { readonly comparison: Se
     <section className="part rows" aria-label="Search path">
       <SelectField
         label="Index of replica"
-        row
+        isInline
         value={shownName(chosenId)}
         choices={indexedIds.map(shownName)}
         onChoose={setChosenName}

@@ -30,8 +30,9 @@ interface Row {
 }
 
 function listRows({ answer, items }: MergedResultsProps): readonly Row[] {
-  const { best = [], returned = [] } = items ?? {};
-  if (answer.outcome === "none") return best.map(({ id, score, item }) => ({ id, score, item, fault: "missing" }));
+  const { trueNearest = [], returned = [] } = items ?? {};
+  if (answer.outcome === "none")
+    return trueNearest.map(({ id, score, item }) => ({ id, score, item, fault: "missing" }));
   const foundRows = answer.neighbours.map((neighbour): Row => {
     const item = returned.find(
       ({ id, version }) => id === neighbour.id && compareVersions(version, neighbour.version) === 0,
@@ -39,7 +40,7 @@ function listRows({ answer, items }: MergedResultsProps): readonly Row[] {
     return { ...neighbour, item, fault: describeWrongResult(neighbour, item?.payload) };
   });
   const missing = (answer.missing ?? []).map((neighbour): Row => {
-    const { score, item } = best.find(({ id }) => id === neighbour.id) ?? {};
+    const { score, item } = trueNearest.find(({ id }) => id === neighbour.id) ?? {};
     return { id: neighbour.id, score, item, fault: describeMissingResult(neighbour) };
   });
   return [...foundRows, ...missing].sort((a, b) => (b.score ?? -1) - (a.score ?? -1));

@@ -34,7 +34,7 @@ export function PairOffer({ comparison }: { readonly comparison: SearchCompariso
     if (isCramped) store.getState().closePanel();
   };
   return (
-    <LinkButton isTarget onPress={openPair}>
+    <LinkButton isStandalone onPress={openPair}>
       Compare {formatNames(keptPair)} side by side
     </LinkButton>
   );

@@ -40,34 +40,34 @@ const STACK_COLOURS_ABOVE_COLUMNS = 3;
 
 interface CellProps {
   readonly cell: SearchCell;
-  readonly why: WhyQuestion | undefined;
+  readonly whyQuestion: WhyQuestion | undefined;
 }
 
-function Move({ shift, moved }: SearchCell) {
-  if (!moved && shift === 0) return null;
-  const Icon = moved ? MovedArrow : ShiftedArrow;
+function Move({ shift, isReordered }: SearchCell) {
+  if (!isReordered && shift === 0) return null;
+  const Icon = isReordered ? MovedArrow : ShiftedArrow;
   return (
     <>
-      <Icon down={shift > 0} />
-      <span className="only-read"> {moved ? "moved" : "shifted by a result above"}</span>
+      <Icon isDown={shift > 0} />
+      <span className="only-read"> {isReordered ? "moved" : "shifted by a result above"}</span>
     </>
   );
 }
 
-function Mark({ cell, why }: CellProps) {
+function Mark({ cell, whyQuestion }: CellProps) {
   if (cell.mark === undefined) return cell.rank ?? "";
   const box = <MarkBox mark={cell.mark} text={cell.rank === undefined ? "" : String(cell.rank)} />;
-  if (why === undefined) return box;
+  if (whyQuestion === undefined) return box;
   const item = cell.rank === undefined ? "The item" : `Rank ${cell.rank}`;
   return (
-    <WhyButton question={why} about={`${item} is ${MARK_NAMES[cell.mark]} on ${shownName(cell.replicaId)}`}>
+    <WhyButton question={whyQuestion} eventText={`${item} is ${MARK_NAMES[cell.mark]} on ${shownName(cell.replicaId)}`}>
       {box}
     </WhyButton>
   );
 }
 
 /** Shows the replica's own similarity where it differs from the row's. */
-function Cell({ cell, why, rowScore }: CellProps & { readonly rowScore: number }) {
+function Cell({ cell, whyQuestion, rowScore }: CellProps & { readonly rowScore: number }) {
   const similarity = formatSimilarity(cell.score ?? rowScore);
   if (!cell.alive) {
     return (
@@ -79,7 +79,7 @@ function Cell({ cell, why, rowScore }: CellProps & { readonly rowScore: number }
   }
   return (
     <td className="search-cell to-middle quiet">
-      <Mark cell={cell} why={why} />
+      <Mark cell={cell} whyQuestion={whyQuestion} />
       <Move {...cell} />
       {cell.mark === undefined ? null : <span className="only-read"> {MARK_NAMES[cell.mark]}</span>}
       {similarity === formatSimilarity(rowScore) ? null : (
@@ -128,7 +128,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
       key={cell.replicaId}
       cell={cell}
       rowScore={row.score}
-      why={findWhyQuestion(comparison, cell, row.item.id, feed)}
+      whyQuestion={findWhyQuestion(comparison, cell, row.item.id, feed)}
     />
   ));
   if (!isStacked) {
@@ -162,17 +162,17 @@ function Row({ row, isStacked, comparison }: RowProps) {
 
 interface HeadProps {
   readonly columns: readonly SearchColumn[];
-  readonly outOf: number;
+  readonly total: number;
   readonly isNarrow: boolean;
 }
 
-function Head({ columns, outOf, isNarrow }: HeadProps) {
+function Head({ columns, total, isNarrow }: HeadProps) {
   return (
     <thead>
       <tr>
         <th className="plain faint" colSpan={2} scope="col">
           <span className="row apart">
-            {isNarrow ? "top" : "correct top"} {outOf} {isNarrow ? null : <span className="pad-x-1">similarity</span>}
+            {isNarrow ? "top" : "correct top"} {total} {isNarrow ? null : <span className="pad-x-1">similarity</span>}
           </span>
         </th>
         {columns.map(({ replicaId, alive }) => (
@@ -184,14 +184,14 @@ function Head({ columns, outOf, isNarrow }: HeadProps) {
       </tr>
       <tr>
         <th className="faint strong" colSpan={2} scope="row">
-          recall@{outOf}
+          recall@{total}
         </th>
         {columns.map(({ replicaId, alive, recall }) => (
           <td
             key={replicaId}
-            className={`to-middle ${isNarrow ? "" : "pad-x-1"} ${recall === outOf ? "quiet" : "bold"}`}
+            className={`to-middle ${isNarrow ? "" : "pad-x-1"} ${recall === total ? "quiet" : "bold"}`}
           >
-            {alive ? (isNarrow || outOf > 9 ? recall : `${recall}/${outOf}`) : "–"}
+            {alive ? (isNarrow || total > 9 ? recall : `${recall}/${total}`) : "–"}
           </td>
         ))}
       </tr>
@@ -223,8 +223,8 @@ interface RankTableProps {
 export function RankTable({ comparison, similarity }: RankTableProps) {
   const showsOnlyDifferences = useView((state) => state.showsOnlyDifferences);
   const table = buildSearchTable(comparison);
-  const { columns, strangers, outOf, marks } = table;
-  if (table.rows.length === 0 && strangers.length === 0) {
+  const { columns, extraRows, outOf, marks } = table;
+  if (table.rows.length === 0 && extraRows.length === 0) {
     return <p className="rows quiet starts pad-y-2">There are no acknowledged items to find.</p>;
   }
   const rows = showsOnlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
@@ -238,7 +238,7 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
       {hasFaults ? <Differences columns={columns} /> : null}
       <table className="search-table wide small">
         <caption className="only-read">Rank of each item in each replica’s results</caption>
-        <Head columns={columns} outOf={outOf} isNarrow={isNarrow} />
+        <Head columns={columns} total={outOf} isNarrow={isNarrow} />
         <tbody>
           {rows.map((row) => (
             <Row key={row.item.id} row={row} isStacked={isNarrow} comparison={comparison} />
@@ -251,20 +251,20 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
             </tr>
           )}
         </tbody>
-        {strangers.length === 0 ? null : (
+        {extraRows.length === 0 ? null : (
           <tbody className="line-above">
             <tr>
               <th className="quiet plain" colSpan={columns.length + 2} scope="rowgroup">
                 Not in the correct top {outOf}
               </th>
             </tr>
-            {strangers.map((row) => (
+            {extraRows.map((row) => (
               <Row key={row.item.id} row={row} isStacked={isNarrow} comparison={comparison} />
             ))}
           </tbody>
         )}
       </table>
-      <SearchLegend marks={marks} moves={table} answering={liveCount} asked={columns.length} />
+      <SearchLegend marks={marks} moves={table} answeringCount={liveCount} askedCount={columns.length} />
       <p className="note pad-y-1">
         Ranked by {similarity}. A number under a rank is that replica’s own similarity. Choose an item to see its
         vector.

@@ -18,7 +18,7 @@ import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.t
 import { ClientField } from "./ClientField.tsx";
 import { PairOffer } from "./PairOffer.tsx";
 import { RankTable } from "./RankTable.tsx";
-import { SourceLine } from "./ResultRow.tsx";
+import { ResultSourceCaption } from "./ResultRow.tsx";
 import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
 import { SearchControls } from "./SearchControls.tsx";
 import "./rankTable.css";
@@ -55,11 +55,12 @@ export default function RanksAndOptions(): ReactNode {
   const comparison = useView((state) => state.comparison);
   const services = useServices();
   const config = useView((state) => state.config);
-  if (comparison === undefined || config === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
+  if (comparison === undefined || config === undefined)
+    return <ResultSourceCaption label="Preview:">searching…</ResultSourceCaption>;
   return (
     <div className="rows gap-3 one-column pad-y-1">
       <div className="part">
-        <SourceLine label="Preview:">each replica’s own data.</SourceLine>
+        <ResultSourceCaption label="Preview:">each replica’s own data.</ResultSourceCaption>
         <ResultsAnnouncer comparison={comparison} />
         <SearchControls />
         <RankTable comparison={comparison} similarity={describeSimilarityMetric(config.workload)} />
@@ -67,7 +68,7 @@ export default function RanksAndOptions(): ReactNode {
       </div>
       <ClientSection cluster={config.cluster} />
       {config.cluster.searchIndex === undefined ? null : <HnswSearchPath comparison={comparison} />}
-      <LinkButton isTarget onPress={() => services.store.getState().openResult(undefined)}>
+      <LinkButton isStandalone onPress={() => services.store.getState().openResult(undefined)}>
         Product page and search counts
       </LinkButton>
     </div>

@@ -33,7 +33,7 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
 }
 
 export default function RecentShardSearches() {
-  const counts = useView(({ sharded }) => sharded?.served);
+  const counts = useView(({ sharded }) => sharded?.searchCounts);
   const answers = useView(({ sharded }) => sharded?.answers);
   const probeText = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   if (counts === undefined || answers === undefined) return null;

@@ -13,12 +13,12 @@ const TABS_PER_ROW = 5;
 /** More replicas than this are offered in a list. */
 export const MAX_TABS = 2 * TABS_PER_ROW;
 
-const DOWN_VERDICT: AnswerVerdict = { words: "down", tone: "down" };
+const DOWN_VERDICT: AnswerVerdict = { label: "down", tone: "down" };
 
 interface ReplicaTabsProps {
   readonly comparison: SearchComparison;
   /** Undefined while the results below are no single replica's own. */
-  readonly chosen: ReplicaId | undefined;
+  readonly selectedId: ReplicaId | undefined;
   /** Hides the verdicts, while the results have no marks either. */
   readonly hidesMarks: boolean;
   readonly panelId: string;
@@ -27,11 +27,18 @@ interface ReplicaTabsProps {
   readonly onChoose: (replicaId: ReplicaId | undefined) => void;
 }
 
-function Verdict({ words, tone }: AnswerVerdict): ReactNode {
-  return tone === "correct" ? <Check size="1em" role="img" aria-label={words} /> : words;
+function Verdict({ label, tone }: AnswerVerdict): ReactNode {
+  return tone === "correct" ? <Check size="1em" role="img" aria-label={label} /> : label;
 }
 
-export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, onChoose }: ReplicaTabsProps): ReactNode {
+export function ReplicaTabs({
+  comparison,
+  selectedId,
+  hidesMarks,
+  panelId,
+  judge,
+  onChoose,
+}: ReplicaTabsProps): ReactNode {
   const answers = useMemo(
     () => comparison.answers.map((answer) => ({ ...answer, ...markResults(comparison, answer) })),
     [comparison],
@@ -44,14 +51,14 @@ export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, on
   if (tabs.length > MAX_TABS) {
     const choices = tabs.map(({ name, verdict }) => ({
       value: name,
-      label: verdict ? `${name}: ${verdict.words}` : name,
+      label: verdict ? `${name}: ${verdict.label}` : name,
     }));
     return (
       <SelectField
         label="Replica"
-        row
-        value={chosen === undefined ? "" : shownName(chosen)}
-        choices={chosen === undefined ? [{ value: "", label: "Choose one" }, ...choices] : choices}
+        isInline
+        value={selectedId === undefined ? "" : shownName(selectedId)}
+        choices={selectedId === undefined ? [{ value: "", label: "Choose one" }, ...choices] : choices}
         onChoose={(value) => onChoose(tabs.find(({ name }) => name === value)?.replicaId)}
       />
     );
@@ -72,9 +79,9 @@ export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, on
           role="tab"
           className="search-tab frame"
           data-tone={verdict?.tone}
-          aria-selected={replicaId === chosen}
+          aria-selected={replicaId === selectedId}
           aria-controls={panelId}
-          tabIndex={replicaId === (chosen ?? tabs[0]?.replicaId) ? 0 : -1}
+          tabIndex={replicaId === (selectedId ?? tabs[0]?.replicaId) ? 0 : -1}
           onClick={() => onChoose(replicaId)}
         >
           <b className="search-tab-name bold">{name}</b>{" "}

@@ -44,7 +44,7 @@ export default function ResultPage(): ReactNode {
   const { answer, problem = list.problem } = useResultVectors(item);
   if (problem !== undefined || product === undefined) return <p className="quiet pad-y-2">{problem ?? "Loading…"}</p>;
   const explanation = answer && explainResult(answer.listing, answer.vectors);
-  const stored = explanation?.held;
+  const stored = explanation?.heldVersion;
   const exists = answer === undefined || (stored ?? answer.vectors.latest) !== undefined;
   return (
     <>
@@ -65,7 +65,7 @@ export default function ResultPage(): ReactNode {
           </>
         ) : (
           <>
-            <ProductDetails product={product} drawn={stored} />
+            <ProductDetails product={product} drawnItem={stored} />
             <ProductChooser list={list} product={product} />
             <SearchStats />
           </>

@@ -85,7 +85,13 @@ export function ResultRow({
   );
 }
 
-export function SourceLine({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactNode {
+export function ResultSourceCaption({
+  label,
+  children,
+}: {
+  readonly label: string;
+  readonly children: ReactNode;
+}): ReactNode {
   return (
     <p className="search-source quiet">
       <b className="ink strong">{label}</b> {children}

@@ -28,7 +28,7 @@ interface Announcement {
 export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchComparison }) {
   const query = useView((state) => state.query);
   const isAnswered = useView((state) => state.answeredQuery.vector === state.query.vector);
-  const branch = useView((state) => state.travelled.branch);
+  const branch = useView((state) => state.extent.branch);
   const [announcement, setAnnouncement] = useState<Announcement>();
   /** The last query announced. */
   const lastAnnounced = useRef<SearchQuery>(undefined);

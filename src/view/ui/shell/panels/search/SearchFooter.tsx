@@ -26,7 +26,10 @@ export function SearchFooter({ onSend }: SearchFooterProps): ReactNode {
   const canSend = (!isTaught || showsOptions || isOfShards) && query.vector !== undefined;
   return (
     <div className="search-footer row wrap apart line-above">
-      <LinkButton isTarget onPress={() => store.getState().showSearch({ page: showsOptions ? "results" : "options" })}>
+      <LinkButton
+        isStandalone
+        onPress={() => store.getState().showSearch({ page: showsOptions ? "results" : "options" })}
+      >
         {showsOptions ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
       </LinkButton>
       <SendToPhonesButton />

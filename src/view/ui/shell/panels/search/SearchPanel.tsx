@@ -37,7 +37,8 @@ function Suggestions(): ReactNode {
   const dataset = useView(selectDataset);
   const isByItem = useView(isSearchedByItem);
   const hasProblem = useView(({ query }) => query.problem !== undefined);
-  if (isImportedDataset(dataset)) return isByItem ? null : <SearchByItem data={dataset} wanted={0} isCompact={false} />;
+  if (isImportedDataset(dataset))
+    return isByItem ? null : <SearchByItem data={dataset} focusRequests={0} isCompact={false} />;
   if (hasProblem) return null;
   return (
     <div className="rows quiet starts pad-y-2">
@@ -137,7 +138,7 @@ function QueryPage(): ReactNode {
   return (
     <>
       <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>
-        <SearchField ref={field} id="search-form" wanted={focusRequests} showsLabel />
+        <SearchField ref={field} id="search-form" focusRequests={focusRequests} showsLabel />
       </div>
       <ItemQuery />
       <EmbedderNote />

@@ -17,7 +17,7 @@ import { canPreviewClient, useSearchPreview } from "../../../shared/hooks/useSea
 import { useReportViewReady } from "../../../shared/hooks/useViewReady.ts";
 import { AwaitedWrite } from "./AwaitedWrite.tsx";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
-import { NoResults, ResultRow, SourceLine } from "./ResultRow.tsx";
+import { NoResults, ResultRow, ResultSourceCaption } from "./ResultRow.tsx";
 import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
 
 interface ProductProps {
@@ -27,14 +27,14 @@ interface ProductProps {
 
 function Product({ product, hidesMarks }: ProductProps): ReactNode {
   const { store } = useServices();
-  const { item, now, isShown, mark, awaited, score, trueScore = score } = product;
+  const { item, current: now, isShown, mark, awaitedVersion, score, trueScore = score } = product;
   const hasOldVector = formatSimilarity(trueScore) !== formatSimilarity(score);
   const isTaught = useView(({ search }) => search.lesson !== undefined);
   const price = isShown ? formatProductValue(item.payload) : "";
   const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown, score };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
   const openResult = (): void => store.getState().openResult(item);
-  const write = awaited && <AwaitedWrite version={awaited} />;
+  const write = awaitedVersion && <AwaitedWrite version={awaitedVersion} />;
   const current = now === undefined ? "" : formatProductValue(now);
   if (mark === "outdated" && price !== "" && current !== "" && current !== price) {
     // Two unlabelled prices would look like a discount.
@@ -60,7 +60,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
   const correction = hasOldVector && isWrong ? `now ${formatSimilarity(trueScore)}` : "";
   const caption = note && (
     <>
-      <span className={style}>{note.words}</span> {note.value ?? correction} {write}
+      <span className={style}>{note.label}</span> {note.value ?? correction} {write}
     </>
   );
   return (
@@ -116,7 +116,8 @@ export function SearchPreview(): ReactNode {
   const policy = useAnsweringReplica(preview?.clientId);
   const panelId = useId();
   useReportViewReady(preview !== undefined);
-  if (preview === undefined || comparison === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
+  if (preview === undefined || comparison === undefined)
+    return <ResultSourceCaption label="Preview:">searching…</ResultSourceCaption>;
   const { clientId, replicaId, isReplicaChosen, answer, mergedCount } = preview;
   const chosenId = isReplicaChosen || (answer !== undefined && mergedCount === undefined) ? replicaId : undefined;
   const choose = (next: ReplicaId | undefined): void => {
@@ -127,14 +128,14 @@ export function SearchPreview(): ReactNode {
     <>
       <ReplicaTabs
         comparison={comparison}
-        chosen={chosenId}
+        selectedId={chosenId}
         hidesMarks={hidesMarks}
         panelId={panelId}
         onChoose={choose}
       />
       <section id={panelId} className="results column" role={role} aria-label="Preview" tabIndex={-1}>
         <div aria-live="polite">
-          <SourceLine label="Preview:">
+          <ResultSourceCaption label="Preview:">
             {describePreview(preview)}{" "}
             {isReplicaChosen && hasClient ? (
               <LinkButton
@@ -147,7 +148,7 @@ export function SearchPreview(): ReactNode {
                 View as {formatClientName(clientId)}
               </LinkButton>
             ) : null}
-          </SourceLine>
+          </ResultSourceCaption>
         </div>
         <Products preview={preview} reason={policy?.reason} hidesMarks={hidesMarks} />
       </section>

@@ -12,7 +12,7 @@ import { describeHitFault, formatProductValue } from "../../../../narration/sear
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import type { LaneSeries } from "../../../../store/runState.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { ResultRow, SourceLine } from "./ResultRow.tsx";
+import { ResultRow, ResultSourceCaption } from "./ResultRow.tsx";
 import { SentSearchLinks } from "./SentSearchLinks.tsx";
 
 /** True if the leader that accepted the item's lost write still led, and so still had it, when the answer arrived. */
@@ -32,12 +32,12 @@ interface HitProps {
 
 function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
   const services = useServices();
-  const { id, name, score, item, now, fault, isLost } = hit;
+  const { id, name, score, item, latestPayload, fault, isLost } = hit;
   const isAtRisk = useView(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
   const isWrong = fault !== undefined && fault !== "unconfirmed";
   const style = !isWrong ? "quiet" : isLost && !isAtRisk ? "lost strong" : "flagged";
   const price = item === undefined || isAbsent ? "" : formatProductValue(item.payload);
-  const current = now === undefined ? "" : formatProductValue(now);
+  const current = latestPayload === undefined ? "" : formatProductValue(latestPayload);
   const note = fault && (
     <>
       <span className={style}>{isAtRisk ? "at risk" : describeHitFault(hit)}</span>
@@ -54,9 +54,9 @@ export function SentSearch({ search }: { readonly search: UserSearch }): ReactNo
   return (
     <>
       <div role="status">
-        <SourceLine label={`${outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(askedAt)}:`}>
+        <ResultSourceCaption label={`${outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(askedAt)}:`}>
           {describeSearchOutcome(search)}
-        </SourceLine>
+        </ResultSourceCaption>
       </div>
       <SentSearchLinks isPending={outcome === "pending"} />
       {neighbours.length + missing.length === 0 ? null : (

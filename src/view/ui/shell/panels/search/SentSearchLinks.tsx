@@ -7,18 +7,18 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 export function SentSearchLinks({ isPending }: { readonly isPending: boolean }): ReactNode {
   const services = useServices();
-  const isPlaying = useView((state) => state.playing);
+  const isPlaying = useView((state) => state.isPlaying);
   // In slow motion, a timeout takes most of a minute.
   const isSlow = useView((state) => state.playbackRate < 1);
   const { perform: play } = useAction("playPause");
   const speedUp = (): Promise<void> => performStoryAction(services, { kind: "play", rate: 1 });
   return (
     <p className="row wrap apart">
-      <LinkButton isTarget onPress={() => services.store.getState().chooseSentSearch(undefined)}>
+      <LinkButton isStandalone onPress={() => services.store.getState().chooseSentSearch(undefined)}>
         Back to the preview
       </LinkButton>
       {isPending && (isSlow || !isPlaying) ? (
-        <LinkButton isTarget onPress={isPlaying ? speedUp : play}>
+        <LinkButton isStandalone onPress={isPlaying ? speedUp : play}>
           {isPlaying ? "Wait at real speed" : "Play to get the answer"}
         </LinkButton>
       ) : null}

@@ -18,7 +18,7 @@ import { useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSe
 import { ClientField } from "./ClientField.tsx";
 import { MergedResults } from "./MergedResults.tsx";
 import RecentShardSearches from "./RecentShardSearches.tsx";
-import { SourceLine } from "./ResultRow.tsx";
+import { ResultSourceCaption } from "./ResultRow.tsx";
 import { RoutingField } from "./RoutingField.tsx";
 import { SentSearchLinks } from "./SentSearchLinks.tsx";
 
@@ -43,7 +43,7 @@ function Preview(): ReactNode {
     preview && (hidesMarks ? `${shownName(preview.client)} would get this.` : describeShardPreview(preview, count));
   return (
     <>
-      <SourceLine label="Preview:">{text ?? "searching…"}</SourceLine>
+      <ResultSourceCaption label="Preview:">{text ?? "searching…"}</ResultSourceCaption>
       {preview && <MergedResults answer={preview} items={preview.items} losses={preview.losses} />}
       <PreviewAnnouncer text={text && `Results for “${label}”: ${text}`} />
     </>
@@ -59,7 +59,7 @@ function SentResults({ answer }: { readonly answer: MergedAnswer }): ReactNode {
     if (sent?.answer === undefined || sent.items !== undefined) return;
     const { number } = sent.answer;
     void notifyOnError(services, async () => {
-      const merged = await services.session.ask("mergedItems", number);
+      const merged = await services.session.query("mergedItems", number);
       if (merged && services.store.getState().search.sent === sent)
         services.store.getState().chooseSentSearch({ ...sent, items: merged });
     });
@@ -73,11 +73,13 @@ function SentSearch({ sent }: { readonly sent: SentSearchState }): ReactNode {
   return (
     <>
       <div role="status">
-        <SourceLine label={`${answer?.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(sent.at)}:`}>
+        <ResultSourceCaption
+          label={`${answer?.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(sent.at)}:`}
+        >
           {answer
             ? describeShardReplies(answer)
             : `${shownName(sent.clientId)} asked ${probeText}, and waits for the last reply or a timeout.`}
-        </SourceLine>
+        </ResultSourceCaption>
         {answer?.outcome === "whole" ? (
           <p className="only-read"> Result: {describeMergedAnswerQuality(answer)}.</p>
         ) : null}

@@ -11,14 +11,14 @@ import { selectShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
-import { SourceLine } from "./ResultRow.tsx";
+import { ResultSourceCaption } from "./ResultRow.tsx";
 import type { ListedVectors } from "./result/useResultVectors.ts";
 
 function judgeCopy({ copies, latest }: ResultVectors, replicaId: ReplicaId): AnswerVerdict {
-  const stored = copies.find((copy) => copy.replicaId === replicaId)?.held;
-  if (stored === undefined) return { words: "none", tone: latest === undefined ? "neutral" : "warning" };
+  const stored = copies.find((copy) => copy.replicaId === replicaId)?.vector;
+  if (stored === undefined) return { label: "none", tone: latest === undefined ? "neutral" : "warning" };
   const isWrong = stored.status !== "current" && stored.status !== "unacknowledged";
-  return { words: formatSimilarity(stored.score), tone: isWrong ? "warning" : "neutral" };
+  return { label: formatSimilarity(stored.score), tone: isWrong ? "warning" : "neutral" };
 }
 
 export function VectorSource({
@@ -37,14 +37,16 @@ export function VectorSource({
       const state = services.store.getState();
       const part = selectShardPreview(state)?.parts.find(({ shard }) => shard === vectors.shard);
       state.showShard(vectors.shard);
-      services.store.getState().showSearch({ page: "item", item: listing.item, replicaId: part?.asked.at(-1)?.copy });
+      services.store
+        .getState()
+        .showSearch({ page: "item", item: listing.item, replicaId: part?.queriedReplicas.at(-1)?.replica });
     };
     return (
       <>
-        <SourceLine label={sentAt === undefined ? "Preview:" : `Sent at ${formatClock(sentAt)}:`}>
+        <ResultSourceCaption label={sentAt === undefined ? "Preview:" : `Sent at ${formatClock(sentAt)}:`}>
           {isOverview ? `in shard ${shardName(vectors.shard)}. ` : ""}
           <LinkButton onPress={compare}>Compare the replicas{sentAt === undefined ? "" : " now"}</LinkButton>
-        </SourceLine>
+        </ResultSourceCaption>
         {children}
       </>
     );
@@ -54,7 +56,7 @@ export function VectorSource({
     <>
       <ReplicaTabs
         comparison={comparison}
-        chosen={chosenId}
+        selectedId={chosenId}
         hidesMarks={false}
         panelId={panelId}
         judge={(replicaId) => judgeCopy(vectors, replicaId)}

@@ -26,9 +26,9 @@ async function search(
   k: number,
   client: ClientId | undefined,
 ): Promise<SearchResults> {
-  if (client === undefined) return { comparison: await session.ask("search", vector, k) };
+  if (client === undefined) return { comparison: await session.query("search", vector, k) };
   const { buildShardPreview } = await shardPreviewModule.load();
-  const comparison = await session.ask("shardSearch", vector, k, client);
+  const comparison = await session.query("shardSearch", vector, k, client);
   return { comparison: undefined, shardPreview: comparison && buildShardPreview(comparison) };
 }
 
@@ -36,7 +36,7 @@ function pollSearch(services: AppServices, vector: Float32Array, client: ClientI
   const { store } = services;
   const stop = pollOnRunChange(services, {
     interval: POLL_INTERVAL_MS,
-    ask: () => {
+    runQuery: () => {
       const { config, searchK } = store.getState();
       return config === undefined ? undefined : search(services, vector, searchK ?? config.workload.k, client);
     },

@@ -42,7 +42,7 @@ function OptionField({ option, text, problem, onText }: OptionFieldProps) {
   const { label, unit, note, placeholder } = CONTROLLER_FIELDS[option];
   return (
     <>
-      <Field label={label} problem={problem} row isSetting>
+      <Field label={label} problem={problem} isInline isSetting>
         {(control) => (
           <span className="field-with-unit row">
             <input
@@ -147,7 +147,7 @@ function ControllerForm({
       <p className="note">{UNCLEAN_FIELD.note}</p>
       <SwitchField
         {...DISCONNECT_FIELD}
-        on={options.detectsDisconnect}
+        isOn={options.detectsDisconnect}
         onChange={(detectsDisconnect) => edit({ options: { ...options, detectsDisconnect } })}
       />
       <Button type="submit" aria-disabled={isUnchanged}>

@@ -35,17 +35,19 @@ function listUnmigratedGroups(
   return remainingIds.length === 0 ? [] : [{ name: "everybody", clients: remainingIds }, ...parts];
 }
 
-function describeMigrationProgress({ second, left }: EmbeddingFrame): string {
-  const names = formatList(second.map(nameOf));
-  const verb = second.length === 1 ? "uses" : "use";
-  const remainingText = plural(left, "item still has", "items still have");
-  const rest = left === 0 ? "All items have been re-embedded." : `${remainingText} to be re-embedded.`;
+function describeMigrationProgress({ secondModelClients, remainingItems }: EmbeddingFrame): string {
+  const names = formatList(secondModelClients.map(nameOf));
+  const verb = secondModelClients.length === 1 ? "uses" : "use";
+  const remainingText = plural(remainingItems, "item still has", "items still have");
+  const rest = remainingItems === 0 ? "All items have been re-embedded." : `${remainingText} to be re-embedded.`;
   return `${names} ${verb} the second embedding model. ${rest}`;
 }
 
 function summarizeModel(workload: RunConfig["workload"], migration: EmbeddingFrame | undefined): string {
   if (migration !== undefined)
-    return migration.left === 0 && migration.second.length === workload.clients ? "second model" : "two models";
+    return migration.remainingItems === 0 && migration.secondModelClients.length === workload.clients
+      ? "second model"
+      : "two models";
   const embedder = findTextEmbedder(workload.dataset);
   if (embedder !== undefined) return EMBEDDERS[embedder].label.replace(/^the /, "");
   if (workload.dataset !== "products") return "original";
@@ -91,7 +93,7 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
         <p className="note">{unsupportedReason}</p>
       </SettingsSection>
     );
-  const homes = new Map(clients.map(({ clientId, home }) => [clientId, home]));
+  const homes = new Map(clients.map(({ clientId, homeReplica }) => [clientId, homeReplica]));
   const perSecond = Math.min(1_000, Math.max(1, Math.round(items / REEMBED_SECONDS)));
   const { dataset, embedding: initialEmbedding } = config.workload;
   if (dataset === "products" && initialEmbedding === "meaning" && embedding === undefined)
@@ -103,7 +105,7 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
       <p className="note">
         {embedding === undefined ? explainMigration(config.workload) : describeMigrationProgress(embedding)}
       </p>
-      {listUnmigratedGroups(config, homes, embedding?.second ?? []).map((group) => (
+      {listUnmigratedGroups(config, homes, embedding?.secondModelClients ?? []).map((group) => (
         <Button key={group.name} onClick={() => change(group)}>
           Change {group.name}
         </Button>

@@ -76,14 +76,14 @@ function formatRecall({ alive, recall }: ReplicaIndexReport): string {
 function formatLayers({ alive, index }: ReplicaIndexReport): string {
   if (!alive) return "";
   if (index === undefined) return "exact";
-  const { layers, dead } = index;
-  return `${layers.toReversed().join(" / ")}${dead === 0 ? "" : `, ${dead} deleted`}`;
+  const { layers, deadNodes } = index;
+  return `${layers.toReversed().join(" / ")}${deadNodes === 0 ? "" : `, ${deadNodes} deleted`}`;
 }
 
 function describeAgreement({ converged, queries }: IndexReport): string {
   if (converged === undefined) return "No two replicas hold the same items right now.";
   const names = converged.replicas.map(shownName).join(", ");
-  const count = converged.differing.length;
+  const count = converged.differingQueries.length;
   if (count === 0) return `${names} hold the same items and return the same results.`;
   return `${names} hold the same items but return different results for ${count} of ${queries} queries.`;
 }
@@ -91,7 +91,7 @@ function describeAgreement({ converged, queries }: IndexReport): string {
 /** The announcement for screen readers: a few fixed words, so that only a changed result is announced. */
 function announceAgreement({ converged }: IndexReport): string {
   if (converged === undefined) return "";
-  return converged.differing.length === 0 ? "Identical replicas agree" : "Identical replicas disagree";
+  return converged.differingQueries.length === 0 ? "Identical replicas agree" : "Identical replicas disagree";
 }
 
 /** Says whether replicas with identical data return the same results, and lists the queries for which they do not. */
@@ -99,7 +99,7 @@ function Agreement({ report }: { readonly report: IndexReport }) {
   const { store } = useServices();
   const { converged, k } = report;
   const sentence = describeAgreement(report);
-  if (converged === undefined || converged.differing.length === 0) return <p className="note">{sentence}</p>;
+  if (converged === undefined || converged.differingQueries.length === 0) return <p className="note">{sentence}</p>;
   const runSearch = ({ id, payload, vector }: DivergentQuery, isKeyboard: boolean) => {
     store.getState().chooseResultCount(k);
     store.getState().chooseQuery(createVectorQuery({ id, payload, values: vector }));
@@ -111,7 +111,7 @@ function Agreement({ report }: { readonly report: IndexReport }) {
     <details>
       <summary className="small quiet target">{sentence}</summary>
       <ul className="pad-x-4" aria-label="Queries with different results">
-        {converged.differing.map((question) => (
+        {converged.differingQueries.map((question) => (
           <li key={question.id}>
             <button
               type="button"

@@ -143,7 +143,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
       </FeatureFields>
       <SelectField
         label="Read repair"
-        row
+        isInline
         value={settings.readRepair}
         choices={repairs}
         onChoose={(readRepair) => update({ readRepair })}
@@ -154,7 +154,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
           key={name}
           label={label}
           note={note}
-          on={settings[name]}
+          isOn={settings[name]}
           onChange={(isOn) => update({ [name]: isOn })}
         />
       ))}
@@ -166,7 +166,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         <SwitchField
           label="Local quorums"
           note="W and R count only replicas in the same region. A read in another region may miss the write."
-          on={isRegional}
+          isOn={isRegional}
           onChange={(isOn) => update({ quorumOf: isOn ? "region" : "all" })}
         />
       ) : null}

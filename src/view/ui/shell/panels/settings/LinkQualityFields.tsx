@@ -37,7 +37,7 @@ interface QualityProps {
 interface LatencyProps extends QualityProps {
   readonly lens: LatencyLens;
   /** True for a part of a mixture, which cannot be a mixture itself. */
-  readonly isPart?: boolean;
+  readonly isMixturePart?: boolean;
 }
 
 /** Returns a function that changes the quality of a link or of the network. Problems appear in a notice. */
@@ -50,28 +50,30 @@ function useChangeQuality(scope: QualityScope) {
     void queueConfigChange(services, (newest) => scope.command(change(scope.read(newest)))).then(notifyProblem);
 }
 
-function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
+function LatencyFields({ scope, config, lens, isMixturePart = false }: LatencyProps) {
   const change = useChangeQuality(scope);
   const model = lens.get(scope.read(config));
-  const extra = useView((state) => scope.ends && distanceBetween(state, ...scope.ends));
-  const kinds = isPart ? LATENCY_KINDS.filter(({ value }) => value !== "mixture") : LATENCY_KINDS;
+  const extra = useView((state) => scope.endpoints && distanceBetween(state, ...scope.endpoints));
+  const kinds = isMixturePart ? LATENCY_KINDS.filter(({ value }) => value !== "mixture") : LATENCY_KINDS;
   return (
     <>
       <SelectField
         label="Distribution"
-        row
+        isInline
         value={model.kind}
         choices={kinds}
-        onChoose={(kind) => change((quality) => lens.put(quality, convertLatencyModel(lens.get(quality), kind)))}
+        onChoose={(kind) => change((quality) => lens.set(quality, convertLatencyModel(lens.get(quality), kind)))}
       />
       {latencySettings(scope, lens, config).map((setting) => (
         <NumberSettingField key={`${setting.label} ${model.kind}`} setting={setting} config={config} />
       ))}
       {model.kind === "samples" ? (
-        <SamplesField model={model} onValues={(latency) => change((quality) => lens.put(quality, latency))} />
+        <SamplesField model={model} onValues={(latency) => change((quality) => lens.set(quality, latency))} />
       ) : null}
       {model.kind === "mixture" ? <MixtureFields scope={scope} config={config} lens={lens} model={model} /> : null}
-      {isPart ? null : <p className="note">{summarizeLatencyModel(model, config.network.minimumLatency, extra)}</p>}
+      {isMixturePart ? null : (
+        <p className="note">{summarizeLatencyModel(model, config.network.minimumLatency, extra)}</p>
+      )}
     </>
   );
 }
@@ -115,7 +117,7 @@ interface MixtureProps extends LatencyProps {
 function MixtureFields({ scope, config, lens, model }: MixtureProps) {
   const change = useChangeQuality(scope);
   const { parts } = model;
-  const setParts = (next: typeof parts) => change((quality) => lens.put(quality, { kind: "mixture", parts: next }));
+  const setParts = (next: typeof parts) => change((quality) => lens.set(quality, { kind: "mixture", parts: next }));
   return (
     <>
       {parts.map((part, index) => (
@@ -124,7 +126,7 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
             Component {index + 1} of {parts.length}
           </legend>
           <NumberSettingField setting={weightSetting(scope, lens, index)} config={config} />
-          <LatencyFields scope={scope} config={config} lens={mixturePartLens(lens, index)} isPart />
+          <LatencyFields scope={scope} config={config} lens={mixturePartLens(lens, index)} isMixturePart />
           {parts.length > 1 ? (
             <Button onClick={() => setParts(parts.filter((_, position) => position !== index))}>
               Remove component {index + 1}
@@ -138,8 +140,8 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
 }
 
 const classes = [
-  { of: "request", name: "Requests: entries, heartbeats, reads" },
-  { of: "reply", name: "Replies: acknowledgements, results" },
+  { messageClass: "request", name: "Requests: entries, heartbeats, reads" },
+  { messageClass: "reply", name: "Replies: acknowledgements, results" },
 ] as const;
 
 function LatencyByClass({ scope, config }: QualityProps) {
@@ -153,16 +155,16 @@ function LatencyByClass({ scope, config }: QualityProps) {
   return (
     <>
       {variesByClass ? (
-        classes.map(({ of, name }) => (
-          <fieldset key={of} className="frame rows pad-y-2 pad-x-3">
+        classes.map(({ messageClass, name }) => (
+          <fieldset key={messageClass} className="frame rows pad-y-2 pad-x-3">
             <legend className="small strong">{name}</legend>
-            <LatencyFields scope={scope} config={config} lens={messageClassLens(of)} />
+            <LatencyFields scope={scope} config={config} lens={messageClassLens(messageClass)} />
           </fieldset>
         ))
       ) : (
         <LatencyFields scope={scope} config={config} lens={DEFAULT_LATENCY_LENS} />
       )}
-      <SwitchField label="Separate settings for replies" on={variesByClass} onChange={setByClass} />
+      <SwitchField label="Separate settings for replies" isOn={variesByClass} onChange={setByClass} />
     </>
   );
 }

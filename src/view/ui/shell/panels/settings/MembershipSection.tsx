@@ -67,7 +67,7 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
     <>
       <SelectField
         label="Membership changes"
-        row
+        isInline
         value={membershipChange}
         choices={CHANGE_METHODS}
         onChoose={(method) => update({ membershipChange: method })}
@@ -75,7 +75,7 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
       <p className="note">{CHANGE_METHODS.find(({ value }) => value === membershipChange)?.note}</p>
       <SelectField
         label="A change takes effect"
-        row
+        isInline
         value={changeCounts}
         choices={TAKES_EFFECT_CHOICES}
         onChoose={(takesEffect) => update({ changeCounts: takesEffect })}

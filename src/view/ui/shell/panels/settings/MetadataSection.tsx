@@ -50,7 +50,7 @@ function MetadataForm({ applied }: { readonly applied: MetadataConfig | undefine
       <SwitchField
         label="Writes need metadata"
         note={`${describeVoters(options?.voters)} A replica that cannot reach that leader refuses writes.`}
-        on={options !== undefined}
+        isOn={options !== undefined}
         onChange={(isOn) => setDraft({ original, options: isOn ? (applied ?? DEFAULT_METADATA) : undefined })}
       />
       {options &&

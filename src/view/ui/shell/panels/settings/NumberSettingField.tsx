@@ -16,7 +16,7 @@ interface NumberSettingFieldProps {
 /** Sends a command. Resolves to an error message if it is rejected. */
 export async function submitFormCommand(services: AppServices, command: Command): Promise<string | undefined> {
   const outcome = await notifyOnError(services, () => tryCommand(services, command));
-  return outcome?.taken === false ? outcome.problem.message : undefined;
+  return outcome?.isAccepted === false ? outcome.problem.message : undefined;
 }
 
 export function NumberSettingField({ setting, config }: NumberSettingFieldProps) {

@@ -33,7 +33,7 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
       <SwitchField
         label="Retry budget"
         note="Each client has up to ten tokens. A timeout costs one, answers earn them back, and retries stop at five."
-        on={retryBudget !== undefined}
+        isOn={retryBudget !== undefined}
         onChange={(isOn) =>
           void changeConfig(services, (newest) =>
             changeRetries(newest, { retryBudget: isOn ? INITIAL_RETRY_BUDGET : undefined }),
@@ -43,7 +43,7 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
       {retryBudget === undefined ? null : <NumberSettingField setting={BUDGET_SETTING} config={config} />}
       <SelectField
         label="Load balancing"
-        row
+        isInline
         value={loadBalancing}
         choices={[
           { value: "nearest", label: "Nearest replica" },
@@ -64,7 +64,7 @@ function QueueFields({ config }: { readonly config: RunConfig }) {
       <p className="note">A replica drops reads and searches that have waited this long. 0 turns the timeout off.</p>
       <SelectField
         label="Queue priority"
-        row
+        isInline
         value={config.cluster.queueOrder ?? "fifo"}
         choices={[
           { value: "fifo", label: "First in, first out" },

@@ -39,7 +39,7 @@ export function ReadSection({ config, startsOpen }: { readonly config: RunConfig
     <SettingsSection title="Reads and searches" summary={READ_POLICY_LABELS[readPolicy]} startsOpen={startsOpen}>
       <SelectField
         label="Read policy"
-        row
+        isInline
         value={readPolicy}
         choices={policies.map((value) => ({ value, label: READ_POLICY_LABELS[value] }))}
         onChoose={(choice) =>
@@ -56,14 +56,14 @@ export function ReadSection({ config, startsOpen }: { readonly config: RunConfig
       <SwitchField
         label="Quorum reads wait"
         note="Waits until one of the R replicas has applied the newest entry among them. When off, even W + R > N may miss a write."
-        on={rules.quorumReadWaits}
+        isOn={rules.quorumReadWaits}
         onChange={(on) => void dispatchCommand(services, { kind: "setRule", rule: "quorumReadWaits", on })}
       />
       <FeatureFields feature="degradedMode">
         <SwitchField
           label="Allow degraded mode"
           note="Stops waiting for an unresponsive replica. Writes continue, but with a weaker durability guarantee."
-          on={synchronousDegrades}
+          isOn={synchronousDegrades}
           onChange={(on) => void dispatchCommand(services, { kind: "setDegrade", synchronousDegrades: on })}
         />
       </FeatureFields>

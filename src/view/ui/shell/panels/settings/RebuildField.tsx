@@ -23,7 +23,7 @@ function replayWithScanTime(services: AppServices): Promise<void> {
       inputs: { ...inputs, config: { ...inputs.config, cluster: { ...cluster, ...costs } } },
       name: `With ${SLOW_SCANS}`,
       isReplay: true,
-      says: (branchName) =>
+      describe: (branchName) =>
         `The same events were replayed with ${SLOW_SCANS}. The earlier run is kept as “${branchName}”.`,
     };
   });

@@ -22,7 +22,7 @@ export function RefreshField({ config }: { readonly config: RunConfig }) {
     <>
       <SelectField
         label="Refresh interval"
-        row
+        isInline
         value={String(refreshInterval)}
         choices={intervals.map((interval) => ({
           value: String(interval),

@@ -29,7 +29,7 @@ function DatasetField({ dataset }: { readonly dataset: DatasetName }) {
   return (
     <SelectField
       label="Dataset"
-      row
+      isInline
       value={isImportedDataset(dataset) ? IMPORTED_CHOICE : dataset}
       choices={[...builtIn, ...importedChoices]}
       onChoose={(choice) => choice === IMPORTED_CHOICE || void proposeNewRun(services, { dataset: choice })}
@@ -71,7 +71,7 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
       <Button aria-haspopup="dialog" onClick={describe.perform}>
         {describe.name}
       </Button>
-      <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
+      <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].describeTolerance(config.cluster)}</p>
       <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
       <DatasetField dataset={dataset} />
       <Button onClick={() => openDialog({ kind: "load" })}>

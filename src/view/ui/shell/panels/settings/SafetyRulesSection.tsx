@@ -64,7 +64,7 @@ export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; read
     <SwitchField
       key={rule}
       {...describeRule(rule, note, isAppointed)}
-      on={rules[rule]}
+      isOn={rules[rule]}
       onChange={(on) => void dispatchCommand(services, { kind: "setRule", rule, on })}
     />
   ));
@@ -82,7 +82,7 @@ function SingleEntrySwitch({ cluster }: { readonly cluster: ClusterConfig }): Re
     <SwitchField
       label="one entry per message"
       note="On: an old entry travels without the new leader’s no-op, as Figure 8 needs. Changing this replays the run."
-      on={cluster.entriesPerMessage === 1}
+      isOn={cluster.entriesPerMessage === 1}
       onChange={(isOn) => void change(isOn)}
     />
   ) : null;

@@ -16,7 +16,7 @@ import type { NumberSetting } from "./numberSettings.ts";
 /** Which links an edit applies to: the whole network, or one direction of one link. */
 export interface QualityScope {
   /** The sender and the receiver. Undefined for the whole network. */
-  readonly ends?: readonly [Address, Address];
+  readonly endpoints?: readonly [Address, Address];
   readonly read: (config: RunConfig) => LinkQuality;
   readonly command: (quality: LinkQuality) => Command;
 }
@@ -29,7 +29,7 @@ export const NETWORK_SCOPE: QualityScope = {
 /** The scope for settings of one direction of a single link. */
 export function linkScope(from: Address, to: Address): QualityScope {
   return {
-    ends: [from, to],
+    endpoints: [from, to],
     read: ({ network }) => qualityBetween(network, from, to),
     command: (quality) => ({ kind: "setLink", from, to, quality }),
   };
@@ -38,20 +38,20 @@ export function linkScope(from: Address, to: Address): QualityScope {
 /** Gets and sets one latency distribution inside a `LinkQuality`. */
 export interface LatencyLens {
   readonly get: (quality: LinkQuality) => LatencyModel;
-  readonly put: (quality: LinkQuality, latency: LatencyModel) => LinkQuality;
+  readonly set: (quality: LinkQuality, latency: LatencyModel) => LinkQuality;
 }
 
 /** Selects the distribution shared by all messages. */
 export const DEFAULT_LATENCY_LENS: LatencyLens = {
   get: ({ latency }) => latency,
-  put: (quality, latency) => ({ ...quality, latency }),
+  set: (quality, latency) => ({ ...quality, latency }),
 };
 
 /** Selects the distribution for requests or for replies. */
 export function messageClassLens(messageClass: MessageClass): LatencyLens {
   return {
     get: ({ latency, latencyByClass }) => latencyByClass?.[messageClass] ?? latency,
-    put: (quality, latency) => ({ ...quality, latencyByClass: { ...quality.latencyByClass, [messageClass]: latency } }),
+    set: (quality, latency) => ({ ...quality, latencyByClass: { ...quality.latencyByClass, [messageClass]: latency } }),
   };
 }
 
@@ -71,20 +71,20 @@ function withPart(model: LatencyModel, partIndex: number, changes: Partial<Mixtu
 export function mixturePartLens(mixtureLens: LatencyLens, partIndex: number): LatencyLens {
   return {
     get: (quality) => mixturePartAt(mixtureLens.get(quality), partIndex)?.model ?? mixtureLens.get(quality),
-    put: (quality, model) => mixtureLens.put(quality, withPart(mixtureLens.get(quality), partIndex, { model })),
+    set: (quality, model) => mixtureLens.set(quality, withPart(mixtureLens.get(quality), partIndex, { model })),
   };
 }
 
 interface QualityField extends NamedRange {
-  readonly of: (quality: LinkQuality) => number;
-  readonly put: (quality: LinkQuality, value: number) => LinkQuality;
+  readonly get: (quality: LinkQuality) => number;
+  readonly set: (quality: LinkQuality, value: number) => LinkQuality;
 }
 
-function toNumberSetting(scope: QualityScope, { of, put, ...field }: QualityField): NumberSetting {
+function toNumberSetting(scope: QualityScope, { get, set, ...field }: QualityField): NumberSetting {
   return {
     ...field,
-    read: (config) => of(scope.read(config)),
-    change: (config, value) => scope.command(put(scope.read(config), value)),
+    read: (config) => get(scope.read(config)),
+    change: (config, value) => scope.command(set(scope.read(config), value)),
   };
 }
 
@@ -98,8 +98,8 @@ function shareField(name: "loss" | "duplication" | "reordering", label: string):
     unit: "%",
     min: 0,
     max: 100,
-    of: (quality) => percentOf(quality[name]),
-    put: (quality, value) => ({ ...quality, [name]: value / 100 }),
+    get: (quality) => percentOf(quality[name]),
+    set: (quality, value) => ({ ...quality, [name]: value / 100 }),
   };
 }
 
@@ -108,8 +108,8 @@ const bandwidth: QualityField = {
   unit: "kB/s",
   min: 0,
   max: LIMITS.bandwidth.max / 1_000,
-  of: (quality) => (quality.bandwidth ?? 0) / 1_000,
-  put: (quality, value) => ({ ...quality, bandwidth: value === 0 ? undefined : Math.round(value * 1_000) }),
+  get: (quality) => (quality.bandwidth ?? 0) / 1_000,
+  set: (quality, value) => ({ ...quality, bandwidth: value === 0 ? undefined : Math.round(value * 1_000) }),
 };
 
 /** The settings for loss, duplication, reordering and bandwidth. */
@@ -178,10 +178,10 @@ export function latencySettings(scope: QualityScope, lens: LatencyLens, config: 
   return modelFields(lens.get(scope.read(config))).map(({ value: _, change: __, ...field }, index) =>
     toNumberSetting(scope, {
       ...field,
-      of: (quality) => modelFields(lens.get(quality))[index]?.value ?? 0,
-      put: (quality, value) => {
+      get: (quality) => modelFields(lens.get(quality))[index]?.value ?? 0,
+      set: (quality, value) => {
         const model = lens.get(quality);
-        return lens.put(quality, modelFields(model)[index]?.change(value) ?? model);
+        return lens.set(quality, modelFields(model)[index]?.change(value) ?? model);
       },
     }),
   );
@@ -194,7 +194,7 @@ export function weightSetting(scope: QualityScope, mixtureLens: LatencyLens, par
     unit: "",
     min: 0.001,
     max: 1_000_000,
-    of: (quality) => mixturePartAt(mixtureLens.get(quality), partIndex)?.weight ?? 0,
-    put: (quality, weight) => mixtureLens.put(quality, withPart(mixtureLens.get(quality), partIndex, { weight })),
+    get: (quality) => mixturePartAt(mixtureLens.get(quality), partIndex)?.weight ?? 0,
+    set: (quality, weight) => mixtureLens.set(quality, withPart(mixtureLens.get(quality), partIndex, { weight })),
   });
 }

@@ -13,6 +13,7 @@ export function replayWithSetting(
     inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, ...change } } },
     name: `With ${setting}`,
     isReplay: true,
-    says: (branchName) => `The same events were replayed with ${setting}. The earlier run is kept as “${branchName}”.`,
+    describe: (branchName) =>
+      `The same events were replayed with ${setting}. The earlier run is kept as “${branchName}”.`,
   }));
 }

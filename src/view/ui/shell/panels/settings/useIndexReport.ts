@@ -21,16 +21,18 @@ export function useIndexReport(): IndexReport | undefined {
     reportInterval(Math.max(0, ...replicas.map((replica) => replica.vectorCount))),
   );
   const subject = useView(({ runId, sharded, config }) =>
-    JSON.stringify([runId, sharded?.shown, config?.cluster.searchIndex]),
+    JSON.stringify([runId, sharded?.selectedShard, config?.cluster.searchIndex]),
   );
   const [latest, setLatest] = useState<{ readonly subject: string; readonly report: IndexReport }>();
   useEffect(
     () =>
       pollOnRunChange(services, {
         interval,
-        ask: () => {
-          const { failure, indexing } = services.store.getState();
-          return failure === undefined && indexing === undefined ? services.session.ask("indexReport") : undefined;
+        runQuery: () => {
+          const { failure, indexProgress } = services.store.getState();
+          return failure === undefined && indexProgress === undefined
+            ? services.session.query("indexReport")
+            : undefined;
         },
         onAnswer: (report) => setLatest({ subject, report }),
         // An error that has stopped the run is shown by the banner on the stage.

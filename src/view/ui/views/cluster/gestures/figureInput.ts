@@ -4,7 +4,7 @@
  * inspects it.
  */
 
-import { present } from "../../../../../base/assert.ts";
+import { assertDefined } from "../../../../../base/assert.ts";
 import {
   type Address,
   CONTROLLER,
@@ -27,7 +27,7 @@ export interface FigureTarget {
   readonly selection: FigureSelection;
   readonly element: FigureElement;
   /** Position of the pointer on the page, in CSS pixels; undefined when the keyboard was used. */
-  readonly at: { readonly x: number; readonly y: number } | undefined;
+  readonly point: { readonly x: number; readonly y: number } | undefined;
 }
 
 interface FigureInputOptions {
@@ -42,8 +42,8 @@ interface FigureInputOptions {
 }
 
 /** The figures that cover an area, unlike links. */
-export const WHOLE_FIGURES = ".stage-replica, .stage-client, .stage-controller, .stage-region-title";
-const FIGURES = `${WHOLE_FIGURES}, .stage-link`;
+export const AREA_FIGURE_SELECTOR = ".stage-replica, .stage-client, .stage-controller, .stage-region-title";
+const FIGURES = `${AREA_FIGURE_SELECTOR}, .stage-link`;
 
 /** Handles keyboard and pointer for the figures on `surface`, until `signal` aborts. */
 export function attachFigureInput(
@@ -52,7 +52,7 @@ export function attachFigureInput(
 ): void {
   /** The message under the pointer. Messages are above links and the empty stage, but below replicas and clients. */
   const messageOf = (event: MouseEvent) =>
-    figureOf(event)?.matches(WHOLE_FIGURES) === true ? undefined : messageAt(event.clientX, event.clientY);
+    figureOf(event)?.matches(AREA_FIGURE_SELECTOR) === true ? undefined : messageAt(event.clientX, event.clientY);
   const openMenu = (event: MouseEvent) => {
     const element = figureOf(event);
     const message = messageOf(event);
@@ -61,12 +61,13 @@ export function attachFigureInput(
     element?.focus({ preventScroll: true });
     const point = { x: event.clientX, y: event.clientY };
     if (message !== undefined) onInspect(message);
-    else if (element !== undefined) onOpen({ selection: selectionOf(element), element, at: point });
+    else if (element !== undefined) onOpen({ selection: selectionOf(element), element, point });
   };
   const press = (event: KeyboardEvent) => {
     const element = figureOf(event);
     if (element === undefined) return;
-    if (event.key === "Enter" || event.key === " ") onOpen({ selection: selectionOf(element), element, at: undefined });
+    if (event.key === "Enter" || event.key === " ")
+      onOpen({ selection: selectionOf(element), element, point: undefined });
     else if (!moveFocus(element, event.key)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -115,8 +116,8 @@ function selectionOf(element: FigureElement): FigureSelection {
     const address = addressOf(client);
     if (isClient(address)) return { kind: "client", clientId: address };
   }
-  const from = addressOf(present(element.getAttribute("data-from"), "a link's first end"));
-  const to = addressOf(present(element.getAttribute("data-to"), "a link's second end"));
+  const from = addressOf(assertDefined(element.getAttribute("data-from"), "a link's first end"));
+  const to = addressOf(assertDefined(element.getAttribute("data-to"), "a link's second end"));
   return { kind: "link", from, to };
 }
 

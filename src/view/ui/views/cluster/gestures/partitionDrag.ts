@@ -4,7 +4,7 @@ import { drag } from "d3";
 import { type DrawnPartition, partitionAlongLine } from "../../../../layout/faults/partitionFromLine.ts";
 import { distance, type Point } from "../../../../layout/geometry.ts";
 import type { LineDraft } from "../../../drawing/figures/partitionPreview.ts";
-import { WHOLE_FIGURES } from "./figureInput.ts";
+import { AREA_FIGURE_SELECTOR } from "./figureInput.ts";
 import {
   attachDrag,
   cancelOnEscape,
@@ -17,13 +17,13 @@ import {
 interface PartitionDragOptions {
   /** Called with the line after every movement, and with undefined when the gesture ends. */
   readonly onDraft: (draft: LineDraft | undefined) => void;
-  readonly onCut: (partition: DrawnPartition) => void;
+  readonly onPartition: (partition: DrawnPartition) => void;
 }
 
 /** Shortest movement in CSS pixels that draws a line. A shorter one is a click. */
 const MIN_DRAG_PX = 16;
 
-export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: PartitionDragOptions): void {
+export function attachPartitionDrag(stage: DragStage, { onDraft, onPartition }: PartitionDragOptions): void {
   let start: Point | undefined;
   let draft: LineDraft | undefined;
 
@@ -43,13 +43,13 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
       if (start === undefined || currentLayout === undefined) return;
       const b = pointerPosition(stage, event);
       if (draft === undefined && distance(start, b) < MIN_DRAG_PX) return;
-      draft = { a: start, b, cut: partitionAlongLine(currentLayout, start, b) };
+      draft = { a: start, b, partition: partitionAlongLine(currentLayout, start, b) };
       onDraft(draft);
     })
     .on("end", () => {
-      const partition = draft?.cut;
+      const partition = draft?.partition;
       end();
-      if (partition !== undefined) onCut(partition);
+      if (partition !== undefined) onPartition(partition);
     });
   attachDrag(stage, stage.surface, behaviour);
   cancelOnEscape(stage, () => start !== undefined, end);
@@ -59,7 +59,7 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
  * Accepts the primary button or one finger, on the background or a link. On a scrollable page, touch scrolls instead.
  */
 function canStartDrag(event: MouseEvent | TouchEvent): boolean {
-  if (event.target instanceof Element && event.target.closest(WHOLE_FIGURES) !== null) return false;
+  if (event.target instanceof Element && event.target.closest(AREA_FIGURE_SELECTOR) !== null) return false;
   if ("touches" in event) return event.touches.length === 1 && !pageScrolls();
   return isPlainPress(event);
 }

@@ -3,7 +3,7 @@
  * touch must start on the replica's disc, because anywhere else it scrolls the page.
  */
 import { drag } from "d3";
-import { present } from "../../../../../base/assert.ts";
+import { assertDefined } from "../../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { Micros } from "../../../../../base/units.ts";
 import { centroid, clampBetween, distance, type Point } from "../../../../layout/geometry.ts";
@@ -26,9 +26,9 @@ import {
 
 interface ReplicaDragOptions {
   /** Called when the drag starts. Returns the replica's current distance, or undefined if it cannot be moved. */
-  readonly onTake: (replicaId: ReplicaId) => Micros | undefined;
+  readonly onDragStart: (replicaId: ReplicaId) => Micros | undefined;
   /** Called after every movement, and with undefined when the gesture ends without a change. */
-  readonly onPull: (drag: ReplicaDrag | undefined) => void;
+  readonly onDragMove: (drag: ReplicaDrag | undefined) => void;
   readonly onDrop: (drag: ReplicaDrag) => void;
 }
 
@@ -36,55 +36,59 @@ interface ReplicaDragOptions {
 const MIN_DRAG_PX = 10;
 
 /** Drag length per distance step: a fraction of the stage's shorter side, clamped to a range in stage units. */
-const DRAG_STEP = { share: 0.06, least: 20, most: 48 };
+const DRAG_STEP = { fraction: 0.06, minPx: 20, maxPx: 48 };
 
 /** Positions at the time of the press. */
 interface DragStart {
   readonly replicaId: ReplicaId;
-  readonly pressed: Point;
+  readonly pointerStart: Point;
   readonly from: Point;
   /** The middle of the other replicas. */
-  readonly others: Point;
+  readonly othersCentre: Point;
   readonly stepLength: number;
 }
 
 function startDrag({ replicas, size }: StageLayout, element: Element, pointerStart: Point): DragStart | undefined {
   const from = replicas.find(({ replicaId }) => String(replicaId) === element.getAttribute("data-replica"));
-  const otherReplicas = replicas.filter((otherReplica) => otherReplica !== from && otherReplica.own === undefined);
-  if (from === undefined || from.own !== undefined || otherReplicas.length === 0) return undefined;
-  const stepLength = clampBetween(DRAG_STEP.least, DRAG_STEP.share * Math.min(size.width, size.height), DRAG_STEP.most);
-  return { replicaId: from.replicaId, pressed: pointerStart, from, others: centroid(otherReplicas), stepLength };
+  const otherReplicas = replicas.filter((otherReplica) => otherReplica !== from && otherReplica.ownSizes === undefined);
+  if (from === undefined || from.ownSizes !== undefined || otherReplicas.length === 0) return undefined;
+  const stepLength = clampBetween(
+    DRAG_STEP.minPx,
+    DRAG_STEP.fraction * Math.min(size.width, size.height),
+    DRAG_STEP.maxPx,
+  );
+  return { replicaId: from.replicaId, pointerStart, from, othersCentre: centroid(otherReplicas), stepLength };
 }
 
 /** Converts the pointer's position to a distance, given the replica's `initialDistance` before the drag. */
 function dragStateAt(
-  { replicaId, pressed, from, others, stepLength }: DragStart,
+  { replicaId, pointerStart, from, othersCentre, stepLength }: DragStart,
   initialDistance: Micros,
   pointer: Point,
 ): ReplicaDrag {
-  const point = { x: from.x + pointer.x - pressed.x, y: from.y + pointer.y - pressed.y };
+  const point = { x: from.x + pointer.x - pointerStart.x, y: from.y + pointer.y - pointerStart.y };
   const first = distanceStep(initialDistance);
   const steps = clampBetween(
     0,
-    first + (distance(others, point) - distance(others, from)) / stepLength,
+    first + (distance(othersCentre, point) - distance(othersCentre, from)) / stepLength,
     Math.max(first, LAST_DISTANCE_STEP),
   );
   const step = Math.round(steps);
   // A distance from a file may lie between the steps.
-  const targetDistance = step === first ? initialDistance : present(DISTANCE_STEPS[step], "a distance");
-  return { replicaId, distance: targetDistance, hand: { at: point, beyond: steps - step } };
+  const targetDistance = step === first ? initialDistance : assertDefined(DISTANCE_STEPS[step], "a distance");
+  return { replicaId, extraLatency: targetDistance, pointer: { point, stepOffset: steps - step } };
 }
 
-export function attachReplicaDrag(stage: DragStage, { onTake, onPull, onDrop }: ReplicaDragOptions): void {
+export function attachReplicaDrag(stage: DragStage, { onDragStart, onDragMove, onDrop }: ReplicaDragOptions): void {
   let dragStart: DragStart | undefined;
   let initialDistance: Micros | undefined;
   let dragState: ReplicaDrag | undefined;
 
   const end = (dropped?: ReplicaDrag) => {
-    const [wasDragged, isChanged] = [dragState !== undefined, dropped?.distance !== initialDistance];
+    const [wasDragged, isChanged] = [dragState !== undefined, dropped?.extraLatency !== initialDistance];
     [dragStart, initialDistance, dragState] = [undefined, undefined, undefined];
-    if (dropped !== undefined && isChanged) onDrop({ ...dropped, hand: undefined });
-    else if (wasDragged) onPull(undefined);
+    if (dropped !== undefined && isChanged) onDrop({ ...dropped, pointer: undefined });
+    else if (wasDragged) onDragMove(undefined);
   };
   const behaviour = drag<HTMLElement, unknown>()
     .filter(canStartDrag)
@@ -100,17 +104,17 @@ export function attachReplicaDrag(stage: DragStage, { onTake, onPull, onDrop }: 
       const pointer = pointerPosition(stage, event);
       if (
         initialDistance === undefined &&
-        pixelsPerStageUnit(stage) * distance(dragStart.pressed, pointer) <= MIN_DRAG_PX
+        pixelsPerStageUnit(stage) * distance(dragStart.pointerStart, pointer) <= MIN_DRAG_PX
       )
         return;
-      initialDistance ??= onTake(dragStart.replicaId);
+      initialDistance ??= onDragStart(dragStart.replicaId);
       if (initialDistance === undefined) return end();
       dragState = dragStateAt(dragStart, initialDistance, pointer);
-      onPull(dragState);
+      onDragMove(dragState);
     })
     .on("end", (event: StageDragEvent) => end(event.sourceEvent.type === "touchcancel" ? undefined : dragState));
   // Attach to the parent, because the partition drag already uses d3's listener names on the surface.
-  attachDrag(stage, stage.plane, behaviour);
+  attachDrag(stage, stage.container, behaviour);
   cancelOnEscape(stage, () => dragState !== undefined, end);
 }
 

@@ -9,7 +9,7 @@ import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 export interface DragStage {
   readonly surface: HTMLElement;
   /** The element around the surface, with the same size. */
-  readonly plane: HTMLElement;
+  readonly container: HTMLElement;
   readonly layout: () => StageLayout | undefined;
   readonly signal: AbortSignal;
 }
@@ -22,7 +22,7 @@ export function pixelsPerStageUnit({ surface, layout }: DragStage): number {
   return Number.isFinite(zoom) && zoom > 0 ? zoom : 1;
 }
 
-/** Converts d3's coordinates, in CSS pixels from the corner of `plane`, to stage units. */
+/** Converts d3's coordinates, in CSS pixels from the corner of `container`, to stage units. */
 export function pointerPosition(stage: DragStage, { x, y }: StageDragEvent): Point {
   const zoom = pixelsPerStageUnit(stage);
   return { x: x / zoom, y: y / zoom };
@@ -34,11 +34,11 @@ export function isPlainPress(event: MouseEvent): boolean {
 }
 
 export function attachDrag(
-  { plane, signal }: DragStage,
+  { container, signal }: DragStage,
   element: HTMLElement,
   behaviour: DragBehavior<HTMLElement, unknown, unknown>,
 ): void {
-  const selection = select(element).call(behaviour.container(() => plane));
+  const selection = select(element).call(behaviour.container(() => container));
   // d3 sets `touch-action: none`, which would block touch scrolling.
   element.style.removeProperty("touch-action");
   signal.addEventListener("abort", () => selection.on(".drag", null));

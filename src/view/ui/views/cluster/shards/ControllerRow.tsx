@@ -25,14 +25,14 @@ function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
   );
   return nextPerKind.slice(0, MAX_COUNTDOWNS).map((countdown) => {
     const machines = new Set(countdowns.filter(({ kind }) => kind === countdown.kind).map(({ machine }) => machine));
-    const { subject, time, share } = nameAsMachines(() =>
+    const { subject, time, fraction } = nameAsMachines(() =>
       describeCountdown({ ...countdown, replicaId: countdown.machine }, now),
     );
     return (
       <span key={countdown.kind} className="shards-countdown warning strong unbroken relative">
         {subject} {time}
         {machines.size > 1 ? ` (and ${machines.size - 1} more)` : ""}
-        <span style={{ width: `${100 * share}%` }} />
+        <span style={{ width: `${100 * fraction}%` }} />
       </span>
     );
   });
@@ -64,7 +64,7 @@ export function ControllerRow({ sharded, controller }: ControllerRowProps) {
         className="unbroken"
         data-fault={fault}
         name="the controller"
-        entriesIn={() => buildControllerMenu(controller, store.getState(), [])}
+        listEntries={() => buildControllerMenu(controller, store.getState(), [])}
         onChoose={undefined}
       >
         <b>controller</b>{" "}

@@ -16,35 +16,37 @@ const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {
 };
 
 interface ShardImpactProps {
-  readonly fate: ShardImpact | undefined;
+  readonly impact: ShardImpact | undefined;
   /** Describes the shard's replacement replicas, if the cluster rebuilds them. */
-  readonly outlook: string | undefined;
+  readonly repairLabel: string | undefined;
 }
 
-export function ShardImpactLabel({ fate, outlook }: ShardImpactProps) {
-  return fate === undefined ? null : (
+export function ShardImpactLabel({ impact, repairLabel }: ShardImpactProps) {
+  return impact === undefined ? null : (
     <>
-      <span className={fate === "stuck" || fate === "silent" ? "warning bold" : "quiet"}>{IMPACT_LABELS[fate]}</span>{" "}
-      {outlook === undefined ? null : <span className="shards-more quiet one-line block">{outlook}</span>}
+      <span className={impact === "stuck" || impact === "silent" ? "warning bold" : "quiet"}>
+        {IMPACT_LABELS[impact]}
+      </span>{" "}
+      {repairLabel === undefined ? null : <span className="shards-more quiet one-line block">{repairLabel}</span>}
     </>
   );
 }
 
 interface SecondFailureRowProps {
-  readonly death: OutageForecast;
+  readonly forecast: OutageForecast;
   readonly machines: readonly MachineId[];
 }
 
 /** For each other machine, lists the shards that could not accept writes if it failed too. */
-export function SecondFailureRow({ death: { seconds, pairs }, machines }: SecondFailureRowProps) {
+export function SecondFailureRow({ forecast: { secondFailures, pairs }, machines }: SecondFailureRowProps) {
   return (
     <tr className="shards-second">
       <th scope="row">
         2nd failure <span className="shards-more">stops writes to</span>
       </th>
       {machines.map((id) => {
-        const second = seconds.find(({ machine }) => machine === id);
-        const names = shardNames(second?.stopped ?? []);
+        const second = secondFailures.find(({ machine }) => machine === id);
+        const names = shardNames(second?.stoppedShards ?? []);
         return (
           <td key={id} className="to-middle">
             {names.length > 0 ? <b className="warning">{names.join(", ")}</b> : second === undefined ? "" : "none"}
@@ -53,7 +55,7 @@ export function SecondFailureRow({ death: { seconds, pairs }, machines }: Second
       })}
       <td className="shards-aside">
         <span className="quiet">
-          {pairs.bad} of {pairs.all} pairs <span className="shards-more">stop some writes</span>
+          {pairs.fatal} of {pairs.total} pairs <span className="shards-more">stop some writes</span>
         </span>
       </td>
     </tr>

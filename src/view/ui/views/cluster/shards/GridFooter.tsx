@@ -24,13 +24,13 @@ import { useMessageLegend } from "./useMessageLegend.ts";
 interface GridFooterProps {
   readonly ref: Ref<HTMLDivElement>;
   readonly sharded: ShardedClusterFrame;
-  readonly previewedChange: HypotheticalChange["what"] | undefined;
+  readonly previewedChange: HypotheticalChange["kind"] | undefined;
   /** The searches shown beside the grid. */
   readonly answers: readonly MergedAnswer[];
   /** True if two searches are shown side by side, which hides their result dots. */
   readonly isCompared: boolean;
   /** True if the grid shows placeholders for new replicas. */
-  readonly hasNewCopies: boolean;
+  readonly showsReplacements: boolean;
   /** True if the grid marks cells that replicas have left. These use the same ring as the placeholders. */
   readonly hasMoved: boolean;
 }
@@ -40,10 +40,10 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
   const previewAction = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
   const hasShortcut = useView((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
-  const join = createWhatIfAction(previewedChange === "joins" ? undefined : { what: "joins" });
+  const join = createWhatIfAction(previewedChange === "joins" ? undefined : { kind: "joins" });
   const zone = sharded.config.zones?.find(({ name }) => getRunningMachinesInZone(sharded, name).length > 0)?.name;
   const darken = createWhatIfAction(
-    previewedChange === "dark" || zone === undefined ? undefined : { what: "dark", zone },
+    previewedChange === "dark" || zone === undefined ? undefined : { kind: "dark", zone },
   );
   return (
     <>
@@ -67,7 +67,9 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
 function hasWaited({ parts, askedAt, endedAt }: MergedAnswer): boolean {
   return (
     endedAt > askedAt &&
-    parts.some(({ outcome, asked }) => outcome === "silent" || outcome === "skipped" || asked.length > 1)
+    parts.some(
+      ({ outcome, queriedReplicas }) => outcome === "silent" || outcome === "skipped" || queriedReplicas.length > 1,
+    )
   );
 }
 
@@ -81,7 +83,7 @@ export function GridFooter({
   previewedChange,
   answers,
   isCompared,
-  hasNewCopies,
+  showsReplacements,
   hasMoved,
 }: GridFooterProps) {
   const { copySign } = useView(selectClusterKindText);
@@ -91,11 +93,11 @@ export function GridFooter({
   // A presented lesson asks its own what-if questions and needs the space.
   const hasButtons = useView((state) => !(state.isPresenting && selectLessonProgress(state) !== undefined));
   const size = messagesPerSquare(sharded);
-  const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
-  const hasCandidate = sharded.shards.some(({ copies }) =>
-    copies.some((replica) => shapeOfRole(replica) === "candidate"),
+  const { hasVotes, hasSnapshotChunks, maxEntryCount } = useMessageLegend();
+  const hasCandidate = sharded.shards.some(({ replicas }) =>
+    replicas.some((replica) => shapeOfRole(replica) === "candidate"),
   );
-  const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
+  const rings = [...(showsReplacements ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
   const group = findGroup(sharded.shards[0]);
   const roles = new Set(group?.members.map((member) => roleOfMember(group, member)));
   const legendItems = [
@@ -109,11 +111,11 @@ export function GridFooter({
     [
       "pile",
       size === 1 ? "1 queued message" : `${size} queued messages`,
-      sharded.machines.some(({ busy }) => busy > 0),
+      sharded.machines.some(({ utilization }) => utilization > 0),
     ],
     ["votes", "election", hasCandidate || hasVotes],
-    ["piece", "snapshot chunk", hasPieces],
-    ["counted", `×${mostCounted}: writes in one message`, mostCounted > 0],
+    ["piece", "snapshot chunk", hasSnapshotChunks],
+    ["counted", `×${maxEntryCount}: writes in one message`, maxEntryCount > 0],
   ] as const;
   return (
     <div ref={ref} className="shards-foot row wrap quiet pad-y-1" data-legend={hasLegend}>

@@ -8,12 +8,12 @@ import { MenuEntryList } from "../stage/StageMenu.tsx";
 interface HeaderMenuButtonProps extends ComponentProps<"button"> {
   /** The name of the machine or zone. */
   readonly name: string;
-  readonly entriesIn: (sharded: ShardedClusterFrame) => readonly MenuGroup[];
+  readonly listEntries: (sharded: ShardedClusterFrame) => readonly MenuGroup[];
   /** If given, a press calls this and opens no menu. */
   readonly onChoose: (() => void) | undefined;
 }
 
-export function HeaderMenuButton({ name, entriesIn, onChoose, ...buttonProps }: HeaderMenuButtonProps) {
+export function HeaderMenuButton({ name, listEntries, onChoose, ...buttonProps }: HeaderMenuButtonProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [openedBy, setOpenedBy] = useState<"pointer" | "key">();
   const sharded = useView((state) => openedBy && state.sharded);
@@ -33,10 +33,10 @@ export function HeaderMenuButton({ name, entriesIn, onChoose, ...buttonProps }: 
       {sharded === undefined || element === null ? null : (
         <MenuEntryList
           name={name}
-          entries={entriesIn(sharded)}
+          entries={listEntries(sharded)}
           element={element}
           anchor={element}
-          isByKey={openedBy === "key"}
+          viaKeyboard={openedBy === "key"}
           isOpen
           onClose={() => setOpenedBy(undefined)}
         />

@@ -7,7 +7,7 @@ const MAX_SQUARES = 40;
 
 /** The smallest power of ten at which the longest queue fits in `MAX_SQUARES`. */
 export function messagesPerSquare({ machines }: Pick<ShardedClusterFrame, "machines">): number {
-  const maxWaiting = Math.max(1, ...machines.map(({ waiting }) => waiting));
+  const maxWaiting = Math.max(1, ...machines.map(({ queueLength }) => queueLength));
   return 10 ** Math.max(0, Math.ceil(Math.log10(maxWaiting / MAX_SQUARES)));
 }
 
@@ -26,8 +26,8 @@ function Amount({ className, amount, word }: Readonly<Record<"className" | "amou
 
 /** Draws one square per `size` queued messages, above the queue length or utilisation. */
 export function MachineQueue({ machine, size }: { readonly machine: MachineSummary; readonly size: number }) {
-  const { waiting, busy, isUp } = machine;
-  const squares = Array.from({ length: Math.ceil(waiting / size) }, (_, index) => index);
+  const { queueLength, utilization, isUp } = machine;
+  const squares = Array.from({ length: Math.ceil(queueLength / size) }, (_, index) => index);
   return (
     <>
       <span className="shards-pile" aria-hidden="true">
@@ -35,12 +35,12 @@ export function MachineQueue({ machine, size }: { readonly machine: MachineSumma
           <span key={square} />
         ))}
       </span>{" "}
-      {waiting >= LONG_QUEUE_MESSAGES ? (
-        <Amount className="warning strong" amount={formatCount(waiting)} word="queued" />
+      {queueLength >= LONG_QUEUE_MESSAGES ? (
+        <Amount className="warning strong" amount={formatCount(queueLength)} word="queued" />
       ) : (
         <Amount
           className="quiet"
-          amount={isUp ? formatPercent(Math.round(busy * 100) / 100) : ""}
+          amount={isUp ? formatPercent(Math.round(utilization * 100) / 100) : ""}
           word={isUp ? "busy" : ""}
         />
       )}
@@ -49,10 +49,16 @@ export function MachineQueue({ machine, size }: { readonly machine: MachineSumma
 }
 
 /** Compares the requested write rate with the writes acknowledged in the last second. */
-export function WriteThroughputBars({ asked, saved }: { readonly asked: number; readonly saved: number }) {
+export function WriteThroughputBars({
+  requested,
+  acknowledged,
+}: {
+  readonly requested: number;
+  readonly acknowledged: number;
+}) {
   const bars = [
-    ["requested", asked],
-    ["acknowledged in the last second", saved],
+    ["requested", requested],
+    ["acknowledged in the last second", acknowledged],
   ] as const;
   return (
     <dl className="shards-bars shards-writes gap-4 rows">
@@ -60,7 +66,7 @@ export function WriteThroughputBars({ asked, saved }: { readonly asked: number; 
         <div key={text}>
           <dt>{text}</dt>
           <dd className="row wrap bold large">
-            <span style={{ width: `${(65 * value) / Math.max(asked, saved)}%` }} aria-hidden="true" />
+            <span style={{ width: `${(65 * value) / Math.max(requested, acknowledged)}%` }} aria-hidden="true" />
             {formatCount(Math.round(value))}
           </dd>
         </div>

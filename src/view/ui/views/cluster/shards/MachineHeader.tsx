@@ -32,30 +32,30 @@ function findFault({ isUp, isPaused, slowFactor }: MachineSummary, isIsolated: b
   return slowFactor > 1 ? "slow" : undefined;
 }
 
-function describeState({ isLeaving, leads, shards }: MachineSummary): string {
+function describeState({ isLeaving, ledShards, shards }: MachineSummary): string {
   if (isLeaving) return "leaving";
   if (shards.length === 0) return "empty";
-  if (leads.length === 0) return "";
-  return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
+  if (ledShards.length === 0) return "";
+  return `leads ${ledShards.length > 1 ? `×${ledShards.length}` : ledShards.map(shardName).join()}`;
 }
 
 /**
- * Shows the fault, or the seconds `left` until the machine's replicas are replaced. Narrow columns show only the icon
- * or number.
+ * Shows the fault, or the seconds `secondsLeft` until the machine's replicas are replaced. Narrow columns show only the
+ * icon or number.
  */
-function FaultTag({ trouble, left }: { readonly trouble: MachineFault; readonly left: number | undefined }) {
-  const Sign = FAULT_ICONS[trouble];
+function FaultTag({ fault, secondsLeft }: { readonly fault: MachineFault; readonly secondsLeft: number | undefined }) {
+  const Sign = FAULT_ICONS[fault];
   return (
-    <span className="shards-line shards-trouble if-space" title={trouble}>
-      <span className="shards-sign strong" aria-hidden="true" data-left={left}>
-        {left === undefined ? <Sign /> : null}
+    <span className="shards-line shards-trouble if-space" title={fault}>
+      <span className="shards-sign strong" aria-hidden="true" data-left={secondsLeft}>
+        {secondsLeft === undefined ? <Sign /> : null}
       </span>
-      {left === undefined ? (
-        <span className="flagged">{trouble}</span>
+      {secondsLeft === undefined ? (
+        <span className="flagged">{fault}</span>
       ) : (
         <span className="flagged">
-          <span className="only-read">{trouble}, declared dead in </span>
-          {left} s
+          <span className="only-read">{fault}, declared dead in </span>
+          {secondsLeft} s
         </span>
       )}
     </span>
@@ -64,13 +64,13 @@ function FaultTag({ trouble, left }: { readonly trouble: MachineFault; readonly 
 
 interface MachineHeaderProps {
   readonly machine: MachineSummary;
-  readonly isCutOff: boolean;
+  readonly isIsolated: boolean;
   /** True if the lesson's question is about this machine's imminent crash. */
   readonly isDying: boolean;
   /** True while an open lesson question hides the shards' state. */
   readonly isHidden: boolean;
   /** Queued messages per square, or undefined to hide the queue. */
-  readonly square: number | undefined;
+  readonly messagesPerSquare: number | undefined;
   readonly previewedChange: HypotheticalChange | undefined;
 }
 
@@ -78,9 +78,16 @@ interface MachineHeaderProps {
  * A click opens the machine's menu. During a what-if preview for another machine, it moves the preview to this one
  * instead.
  */
-export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, previewedChange }: MachineHeaderProps) {
+export function MachineHeader({
+  machine,
+  isIsolated,
+  isDying,
+  isHidden,
+  messagesPerSquare,
+  previewedChange,
+}: MachineHeaderProps) {
   const { store } = useServices();
-  const isHealable = useView(({ cuts }) => cuts.length > 0);
+  const isHealable = useView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
   const isSpare = useView(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
   const secondsLeft = useView(({ sharded, virtualNow }) =>
     secondsUntilRepair(sharded?.missing.filter((replica) => replica.machine === machine.id) ?? [], virtualNow),
@@ -95,8 +102,8 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, pr
   const isPreviewed = change?.machine === machine.id;
   const trouble = isDying
     ? "dies"
-    : (findFault(machine, isCutOff) ?? (secondsLeft === undefined ? undefined : "silent"));
-  const state = isPreviewed ? `if it ${change.what}` : describeState(machine);
+    : (findFault(machine, isIsolated) ?? (secondsLeft === undefined ? undefined : "silent"));
+  const state = isPreviewed ? `if it ${change.kind}` : describeState(machine);
   // Narrow tables may drop this label, since the column outline or the leader's ring shows the same thing.
   const isSeen = isPreviewed || state.startsWith("leads");
   return (
@@ -104,7 +111,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, pr
       className="shards-machine wide to-middle unbroken"
       data-machine={machine.id}
       name={name}
-      entriesIn={(frame) =>
+      listEntries={(frame) =>
         buildMachineMenu(machine, { isHealable, canLeave: isSpare, warning: rollingRestartWarning(frame) })
       }
       onChoose={isChoice ? () => store.getState().previewChange({ ...change, machine: machine.id }) : undefined}
@@ -118,10 +125,10 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, pr
           {state}
         </span>
       ) : (
-        <FaultTag trouble={trouble} left={showsLeft ? secondsLeft : undefined} />
+        <FaultTag fault={trouble} secondsLeft={showsLeft ? secondsLeft : undefined} />
       )}
       {member && <span className="only-read">, {roleLabels[member]}</span>}
-      {square === undefined ? null : <MachineQueue machine={machine} size={square} />}
+      {messagesPerSquare === undefined ? null : <MachineQueue machine={machine} size={messagesPerSquare} />}
     </HeaderMenuButton>
   );
 }

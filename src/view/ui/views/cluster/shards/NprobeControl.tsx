@@ -13,21 +13,21 @@ const CURVE = { width: 280, height: 130, left: 34, right: 10, top: 10, bottom: 2
 
 interface CurveProps {
   readonly probes: ReturnType<typeof probeResults>;
-  readonly asked: number;
+  readonly nprobe: number;
   readonly onAsk: (count: number) => void;
 }
 
 /** Plots recall (y) against the fraction of the data scanned (x). */
-function RecallCurve({ probes, asked, onAsk }: CurveProps) {
+function RecallCurve({ probes, nprobe, onAsk }: CurveProps) {
   const { width, height, left, right, top, bottom } = CURVE;
-  const points = probes.map(({ read, recall }, index) => ({
+  const points = probes.map(({ fractionRead, recall }, index) => ({
     count: index + 1,
-    x: left + read * (width - left - right),
+    x: left + fractionRead * (width - left - right),
     y: top + (1 - recall) * (height - top - bottom),
   }));
   const handlers = trackPointer(CURVE, ({ x }) => {
     const [nearest] = points.toSorted((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x));
-    if (nearest !== undefined && nearest.count !== asked) onAsk(nearest.count);
+    if (nearest !== undefined && nearest.count !== nprobe) onAsk(nearest.count);
   });
   return (
     <svg className="plot" style={{ fontSize: 11 }} viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...handlers}>
@@ -47,7 +47,7 @@ function RecallCurve({ probes, asked, onAsk }: CurveProps) {
       </text>
       <polyline points={points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ")} />
       {points.map(({ count, x, y }) => (
-        <circle key={count} cx={x} cy={y} r={count === asked ? 7 : 4} data-other={count === asked ? undefined : ""} />
+        <circle key={count} cx={x} cy={y} r={count === nprobe ? 7 : 4} data-other={count === nprobe ? undefined : ""} />
       ))}
     </svg>
   );
@@ -84,7 +84,7 @@ export function NprobeControl() {
           </div>
           {probe === undefined ? null : (
             <>
-              <RecallCurve probes={probes} asked={nprobe} onAsk={setNprobe} />
+              <RecallCurve probes={probes} nprobe={nprobe} onAsk={setNprobe} />
               <p className="note">{describeProbeTradeoff(nprobe, probe)}</p>
             </>
           )}

@@ -11,7 +11,7 @@ export function UnderReplicatedLabel({ shard, strength }: { readonly shard: numb
     <span className="shards-state if-space warning">
       <span>
         <b className="block">
-          {strength.together} of {strength.voters}
+          {strength.connectedVoters} of {strength.voters}
         </b>{" "}
         {repairLabel}
       </span>
@@ -19,13 +19,15 @@ export function UnderReplicatedLabel({ shard, strength }: { readonly shard: numb
   );
 }
 
-/** `done` is the fraction of data copied, or undefined for a rebuild that has not started. */
-export function RebuildProgress({ done }: { readonly done: number | undefined }) {
+/** `fractionDone` is the fraction of data copied, or undefined for a rebuild that has not started. */
+export function RebuildProgress({ fractionDone }: { readonly fractionDone: number | undefined }) {
   return (
-    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": done ?? 0 } as CSSProperties}>
+    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": fractionDone ?? 0 } as CSSProperties}>
       <span aria-hidden="true" />
-      <span className="only-read">{done === undefined ? "the target for a new replica" : "a new replica, "}</span>
-      {done === undefined ? null : <b className="unbroken warning">{Math.round(done * 100)}%</b>}
+      <span className="only-read">
+        {fractionDone === undefined ? "the target for a new replica" : "a new replica, "}
+      </span>
+      {fractionDone === undefined ? null : <b className="unbroken warning">{Math.round(fractionDone * 100)}%</b>}
     </span>
   );
 }

@@ -6,7 +6,7 @@ import { describeMoveProgress } from "../../../../narration/shards/replicaMoveTe
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 interface MovePathProps {
-  readonly move: Pick<ReplicaMove, "from" | "to" | "done"> | MoveEvent;
+  readonly move: Pick<ReplicaMove, "from" | "to" | "fractionDone"> | MoveEvent;
   readonly machines: readonly MachineId[];
 }
 
@@ -14,11 +14,11 @@ interface MovePathProps {
 export function MovePath({ move, machines }: MovePathProps) {
   const [from, to] = [machines.indexOf(move.from), machines.indexOf(move.to)];
   if (from < 0 || to < 0) return null;
-  const progress = "done" in move ? move.done : 1;
+  const progress = "fractionDone" in move ? move.fractionDone : 1;
   const style = { "--from": Math.min(from, to), "--to": Math.max(from, to), "--at": from + (to - from) * progress };
   return (
     <span className="shards-move" style={style as CSSProperties}>
-      {"done" in move ? <span /> : null}
+      {"fractionDone" in move ? <span /> : null}
     </span>
   );
 }
@@ -27,7 +27,7 @@ export function MovePath({ move, machines }: MovePathProps) {
 export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMove; readonly isPlanned: boolean }) {
   const text = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
   return (
-    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": move.done } as CSSProperties}>
+    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": move.fractionDone } as CSSProperties}>
       <span aria-hidden="true" />
       {isPlanned ? (
         <span className="only-read">a replica would move here</span>
@@ -53,15 +53,15 @@ export function MovesByPlacementChart({
   readonly plan: RebalancePlan;
   readonly placement: Placement;
 }) {
-  const { moved, copies } = plan;
+  const { movesByStrategy, totalReplicas } = plan;
   return (
     <dl className="shards-bars gap-4 rows">
       {PLACEMENTS.map((strategy) => (
         <div key={strategy} data-own={strategy === placement ? "" : undefined}>
           <dt className={strategy === placement ? "strong ink" : "quiet"}>{PLACEMENT_TEXT[strategy]}</dt>
           <dd className="row bold large">
-            <span style={{ width: `${(80 * moved[strategy]) / copies}%` }} aria-hidden="true" />
-            {Number(moved[strategy].toFixed(1))}
+            <span style={{ width: `${(80 * movesByStrategy[strategy]) / totalReplicas}%` }} aria-hidden="true" />
+            {Number(movesByStrategy[strategy].toFixed(1))}
           </dd>
         </div>
       ))}

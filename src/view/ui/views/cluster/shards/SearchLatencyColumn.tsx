@@ -3,7 +3,7 @@ import { Fragment } from "react";
 import { plural } from "../../../../../base/formatText.ts";
 import { formatDuration } from "../../../../../base/formatTime.ts";
 import { slotOf } from "../../../../../base/ids.ts";
-import { between } from "../../../../../base/units.ts";
+import { timeBetween } from "../../../../../base/units.ts";
 import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
 import { type MergedAnswer, machineAt, machineName } from "../../../../../model/protocol/shards/shards.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
@@ -56,19 +56,19 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
 
 /** The header when two searches are side by side: the latency and the number of shards that answered. */
 export function ComparedSearchHeader({
-  when,
+  timeText,
   answer,
 }: {
-  readonly when: string;
+  readonly timeText: string;
   readonly answer: MergedAnswer | undefined;
 }) {
-  if (answer === undefined) return <strong>{when}: ?</strong>;
+  if (answer === undefined) return <strong>{timeText}: ?</strong>;
   const { parts, askedAt, endedAt } = answer;
   const answeredCount = parts.filter(({ outcome }) => outcome === "answered").length;
   return (
     <>
       <strong className="block">
-        {when}: <span className="unbroken">{formatDuration(between(askedAt, endedAt))}</span>
+        {timeText}: <span className="unbroken">{formatDuration(timeBetween(askedAt, endedAt))}</span>
       </strong>{" "}
       <span className={answeredCount < parts.length ? "warning strong" : "quiet"}>
         {answeredCount} of {parts.length} <span className="shards-more">shards</span>
@@ -82,20 +82,20 @@ const MAX_DOTS = 3;
 
 interface DotsProps {
   readonly count: number;
-  readonly sign: string;
-  readonly words: string;
+  readonly symbol: string;
+  readonly label: string;
 }
 
-function Dots({ count, sign, words }: DotsProps) {
+function Dots({ count, symbol, label }: DotsProps) {
   return (
-    <span className="shards-found unbroken" data-count={count === 0 ? "" : `${count} ${words}`}>
-      <span aria-hidden="true">{count > MAX_DOTS ? `${count} ${sign}` : sign.repeat(count)}</span>
-      <span className="only-read">{count === 0 ? "" : `, ${count} ${words}`}</span>
+    <span className="shards-found unbroken" data-count={count === 0 ? "" : `${count} ${label}`}>
+      <span aria-hidden="true">{count > MAX_DOTS ? `${count} ${symbol}` : symbol.repeat(count)}</span>
+      <span className="only-read">{count === 0 ? "" : `, ${count} ${label}`}</span>
     </span>
   );
 }
 
-interface ShardLatencyBarProps extends Pick<ShardFrame, "copies"> {
+interface ShardLatencyBarProps extends Pick<ShardFrame, "replicas"> {
   readonly shard: number;
   readonly answer: MergedAnswer;
   /** The duration of a full-width bar, in microseconds. */
@@ -111,20 +111,20 @@ interface ShardLatencyBarProps extends Pick<ShardFrame, "copies"> {
 function SkippedShard({
   shard,
   answer,
-  why,
-}: Pick<ShardLatencyBarProps, "shard" | "answer"> & { readonly why: "notAsked" | "omitted" }) {
+  reason,
+}: Pick<ShardLatencyBarProps, "shard" | "answer"> & { readonly reason: "notAsked" | "omitted" }) {
   const isHidden = useView(hasOpenQuestion);
   const missedNeighbours =
-    answer.missing?.filter((neighbour) => neighbour.shard === shard && neighbour.why === why) ?? [];
+    answer.missing?.filter((neighbour) => neighbour.shard === shard && neighbour.why === reason) ?? [];
   const missedCount = isHidden ? 0 : missedNeighbours.length;
   return (
     <div className="row">
-      {why === "omitted" ? (
+      {reason === "omitted" ? (
         <span className="grow warning strong">left out</span>
       ) : (
         <span className="grow">not queried</span>
       )}
-      <Dots count={missedCount} sign="◎" words="missed here" />
+      <Dots count={missedCount} symbol="◎" label="missed here" />
     </div>
   );
 }
@@ -133,26 +133,26 @@ function SkippedShard({
  * The bar is amber up to the last hedged read, or throughout if no replica answered. Each dot is a result from this
  * shard.
  */
-export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedge }: ShardLatencyBarProps) {
-  const arrivals = useView(({ sharded }) => sharded?.arrived);
+export function ShardLatencyBar({ shard, replicas, answer, longest, highlightsHedge }: ShardLatencyBarProps) {
+  const arrivals = useView(({ sharded }) => sharded?.completedMoves);
   const part = answer.parts.find((candidate) => candidate.shard === shard);
   if (part === undefined || part.outcome === "omitted")
-    return <SkippedShard shard={shard} answer={answer} why={part ? "omitted" : "notAsked"} />;
+    return <SkippedShard shard={shard} answer={answer} reason={part ? "omitted" : "notAsked"} />;
   const { askedAt, endedAt } = answer;
-  const totalTime = Math.max(1, between(askedAt, endedAt));
-  const latency = between(askedAt, part.endedAt);
-  const machines = part.asked.flatMap(({ copy, at }) => {
-    const currentMachine = copies[slotOf(copy)]?.machine;
+  const totalTime = Math.max(1, timeBetween(askedAt, endedAt));
+  const latency = timeBetween(askedAt, part.endedAt);
+  const machines = part.queriedReplicas.flatMap(({ replica, at }) => {
+    const currentMachine = replicas[slotOf(replica)]?.machine;
     return currentMachine === undefined
       ? []
-      : machineName(machineAt(arrivals ?? [], { shard, copy }, at, currentMachine));
+      : machineName(machineAt(arrivals ?? [], { shard, replica }, at, currentMachine));
   });
   const [first, ...laterMachines] = new Set(machines);
   const isSilent = part.outcome !== "answered";
-  const retriedAt = part.asked.length > 1 ? part.asked.at(-1)?.at : undefined;
-  const waitTime = isSilent ? latency : retriedAt === undefined ? 0 : between(askedAt, retriedAt);
+  const retriedAt = part.queriedReplicas.length > 1 ? part.queriedReplicas.at(-1)?.at : undefined;
+  const waitTime = isSilent ? latency : retriedAt === undefined ? 0 : timeBetween(askedAt, retriedAt);
   const foundCount = answer.neighbours.filter((neighbour) => neighbour.shard === shard).length;
-  const dots = <Dots count={foundCount} sign="●" words={foundCount === 1 ? "result" : "results"} />;
+  const dots = <Dots count={foundCount} symbol="●" label={foundCount === 1 ? "result" : "results"} />;
   if (isShardPreview(answer))
     return (
       <div className="row">

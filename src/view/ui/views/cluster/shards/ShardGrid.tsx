@@ -112,9 +112,9 @@ function sinceLastCommand<Entry extends { readonly at: number }>(
 }
 
 /** A column to the right of the machines, with one cell per shard or one that spans all rows. */
-type SideColumn = { readonly name: string; readonly head: ReactNode } & (
+type SideColumn = { readonly name: string; readonly header: ReactNode } & (
   | { readonly cell: (shard: number) => ReactNode }
-  | { readonly whole: ReactNode }
+  | { readonly chart: ReactNode }
 );
 
 function renderTitle(title: ReactNode, detail = ""): ReactNode {
@@ -127,30 +127,32 @@ function renderTitle(title: ReactNode, detail = ""): ReactNode {
 }
 
 function buildFailureColumn(
-  { machines, zone, fates }: OutageForecast,
+  { machines, zone, impacts }: OutageForecast,
   repairs: RepairForecast | undefined,
 ): SideColumn {
-  const cell = (shard: number) => <ShardImpactLabel fate={fates[shard]} outlook={repairs?.outlooks[shard]} />;
+  const cell = (shard: number) => (
+    <ShardImpactLabel impact={impacts[shard]} repairLabel={repairs?.repairLabels[shard]} />
+  );
   const dies = zone === undefined ? `${formatList(machines.map(machineName))} fails` : `zone ${zone} fails`;
-  return { name: "death", head: renderTitle(`If ${dies}`), cell };
+  return { name: "death", header: renderTitle(`If ${dies}`), cell };
 }
 
 function buildMovesColumn({ config }: ShardedClusterFrame, plan: RebalancePlan): SideColumn {
-  const whole = <MovesByPlacementChart plan={plan} placement={config.placement} />;
+  const chart = <MovesByPlacementChart plan={plan} placement={config.placement} />;
   const question = (
     <>
       How much<span className="shards-more"> moves</span>?
     </>
   );
-  return { name: "plan", head: renderTitle(question, `of ${plan.copies} replicas`), whole };
+  return { name: "plan", header: renderTitle(question, `of ${plan.totalReplicas} replicas`), chart };
 }
 
 function buildThroughputColumn({ shards }: ShardedClusterFrame, offeredRate: number): SideColumn {
-  const writeCount = shards.reduce((sum, { savedLately }) => sum + savedLately, 0);
+  const writeCount = shards.reduce((sum, { recentWriteCount }) => sum + recentWriteCount, 0);
   return {
     name: "saves",
-    head: renderTitle("Writes", "per second"),
-    whole: <WriteThroughputBars asked={offeredRate} saved={writeCount} />,
+    header: renderTitle("Writes", "per second"),
+    chart: <WriteThroughputBars requested={offeredRate} acknowledged={writeCount} />,
   };
 }
 
@@ -166,17 +168,17 @@ function buildSearchColumns(
   );
   const column = (name: string, answer: MergedAnswer | undefined): SideColumn => ({
     name,
-    head:
+    header:
       before === undefined ? (
         <SearchColumnHeader answer={answer} />
       ) : (
-        <ComparedSearchHeader when={name} answer={answer} />
+        <ComparedSearchHeader timeText={name} answer={answer} />
       ),
     cell: (shard) =>
       answer && (
         <ShardLatencyBar
           shard={shard}
-          copies={shards[shard]?.copies ?? []}
+          replicas={shards[shard]?.replicas ?? []}
           answer={answer}
           longest={longest}
           highlightsHedge={before !== undefined}
@@ -187,10 +189,10 @@ function buildSearchColumns(
 }
 
 function renderSideCell(column: SideColumn, shard: number, rows: number): ReactNode {
-  if ("whole" in column && shard > 0) return null;
+  if ("chart" in column && shard > 0) return null;
   return (
-    <td key={column.name} className="shards-aside" rowSpan={"whole" in column ? rows : undefined}>
-      {"whole" in column ? column.whole : column.cell(shard)}
+    <td key={column.name} className="shards-aside" rowSpan={"chart" in column ? rows : undefined}>
+      {"chart" in column ? column.chart : column.cell(shard)}
     </td>
   );
 }
@@ -201,7 +203,7 @@ export default function ShardGrid() {
   const config = useView((state) => state.config);
   const shops = useView((state) => state.clients);
   const previewedChange = useView((state) => state.previewedChange);
-  const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
+  const { isHidden, failingMachines, highlightPhaseOf, hasTwoSearches, hidesMoveMarks } = useLessonMarks();
   const isSettled = useView(areMovesSettled);
   const isSearching = useView((state) => selectUserSearch(state) !== undefined);
   const displayed = useDisplayedSearch();
@@ -212,7 +214,7 @@ export default function ShardGrid() {
   const [footerRef, footHeight] = useFooterHeight();
   const plan = sharded && config && planRebalance(sharded, config, previewedChange);
   const rows = sharded?.shards.length ?? 0;
-  const columns = (sharded?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
+  const columns = (sharded?.machines.length ?? 0) + (plan?.isJoining === true ? 1 : 0);
   useMessages(field, sharded !== undefined);
   const states = sharded?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
@@ -226,21 +228,24 @@ export default function ShardGrid() {
   );
   if (sharded === undefined || config === undefined) return null;
   const summaries = summarizeMachines(sharded);
-  const machines = [...summaries.map(({ id }) => id), ...(plan?.joins === true ? [plan.machine] : [])];
+  const machines = [...summaries.map(({ id }) => id), ...(plan?.isJoining === true ? [plan.machine] : [])];
   const moves = plan?.moves ?? (isHidden ? [] : sharded.moves);
   const isPreviewing = death !== undefined || plan !== undefined;
-  const showsWork = summaries.some(({ busy }) => busy > 0);
+  const showsWork = summaries.some(({ utilization }) => utilization > 0);
   const troubles = isHidden ? undefined : diagnoseShards(sharded, config.cluster, shops);
   const recentMoves =
-    isHidden || hidesMoved || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
+    isHidden || hidesMoveMarks || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.completedMoves);
   const hasRepair = healingTime({ ...config, shards: sharded.config }) !== undefined;
   const repairs = death && predictRepairs(sharded, config, death.machines);
-  const reserved = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : sharded.missing);
+  const reserved = repairs?.replacements ?? plan?.replacements ?? (isHidden ? [] : sharded.missing);
   const rebuilt = isHidden || isPreviewing ? [] : sinceLastCommand(sharded, sharded.rebuilt);
   const markedIds = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
   const hasSecond = death !== undefined && death.zone === undefined;
-  const { lastLacking } = sharded;
-  const before = hasTwoSearches && !isPreviewing && lastLacking?.number !== answer?.number ? lastLacking : undefined;
+  const { lastIncompleteSearch } = sharded;
+  const before =
+    hasTwoSearches && !isPreviewing && lastIncompleteSearch?.number !== answer?.number
+      ? lastIncompleteSearch
+      : undefined;
   // During a question about the next search, hide the latest search, which could be mistaken for the answer.
   const current = isPreviewing || (isHidden && before !== undefined) ? undefined : answer;
   const { writesPerSecond, searchesPerSecond } = config.workload;
@@ -277,7 +282,7 @@ export default function ShardGrid() {
               sharded={sharded}
               config={plan?.config ?? sharded.config}
               machines={machines}
-              asides={asides.map(({ name }) => name)}
+              sideColumns={asides.map(({ name }) => name)}
               previewedChange={isPreviewing ? previewedChange : undefined}
             />
           )}
@@ -293,32 +298,32 @@ export default function ShardGrid() {
                   className="shards-column"
                   data-down={isUp ? undefined : ""}
                   data-supposed={markedIds.includes(id) ? "" : undefined}
-                  data-looked={lookedAt(id)}
+                  data-looked={highlightPhaseOf(id)}
                   data-wall={next !== undefined && sideOf(id) !== sideOf(next) ? "" : undefined}
                 >
                   <MachineHeader
                     machine={{
                       ...machine,
-                      leads: machine.leads.filter((shard) => troubles?.[shard]?.works !== false),
+                      ledShards: machine.ledShards.filter((shard) => troubles?.[shard]?.canCompleteWrites !== false),
                     }}
-                    isCutOff={sideOf(id) > 0}
-                    isDying={dying.includes(id)}
+                    isIsolated={sideOf(id) > 0}
+                    isDying={failingMachines.includes(id)}
                     isHidden={isHidden}
-                    square={showsWork ? messagesPerSquare(sharded) : undefined}
+                    messagesPerSquare={showsWork ? messagesPerSquare(sharded) : undefined}
                     previewedChange={isPreviewing ? previewedChange : undefined}
                   />
                   {next === undefined || sides.length > 1 ? null : <PartitionHandle after={id} />}
                 </th>
               );
             })}
-            {plan?.joins === true ? (
+            {plan?.isJoining === true ? (
               <th scope="col" className="shards-column to-middle" data-supposed="">
                 <strong className="large bold block unbroken">new</strong> <span className="if-space">if it joins</span>
               </th>
             ) : null}
-            {asides.map(({ name, head }) => (
+            {asides.map(({ name, header }) => (
               <th key={name} scope="col" className="shards-aside">
-                {head}
+                {header}
               </th>
             ))}
           </tr>
@@ -331,20 +336,20 @@ export default function ShardGrid() {
               frame={frame}
               machines={machines}
               answer={current}
-              trouble={troubles?.[shard]}
-              supposedDead={death?.machines ?? []}
+              problems={troubles?.[shard]}
+              previewedDead={death?.machines ?? []}
               isPlanned={plan !== undefined}
               moves={moves.filter((move) => move.shard === shard)}
-              healing={
+              repair={
                 hasRepair
                   ? {
                       rebuild: sharded.rebuilds.find((rebuild) => rebuild.shard === shard),
-                      kept: reserved.flatMap((copy) => (copy.shard === shard ? (copy.to ?? []) : [])),
-                      fresh: rebuilt.filter((event) => event.shard === shard).map(({ copy }) => copy),
+                      reservedMachines: reserved.flatMap((copy) => (copy.shard === shard ? (copy.to ?? []) : [])),
+                      rebuiltReplicas: rebuilt.filter((event) => event.shard === shard).map(({ replica }) => replica),
                     }
                   : undefined
               }
-              moved={recentMoves.filter((move) => move.shard === shard)}
+              completedMoves={recentMoves.filter((move) => move.shard === shard)}
             >
               {asides.map((column) => renderSideCell(column, shard, rows))}
             </ShardRow>
@@ -352,17 +357,17 @@ export default function ShardGrid() {
         </tbody>
         {!hasSecond ? null : (
           <tfoot>
-            <SecondFailureRow death={death} machines={machines} />
+            <SecondFailureRow forecast={death} machines={machines} />
           </tfoot>
         )}
       </table>
       <GridFooter
         ref={footerRef}
         sharded={sharded}
-        previewedChange={isPreviewing ? previewedChange?.what : undefined}
+        previewedChange={isPreviewing ? previewedChange?.kind : undefined}
         answers={[before ?? [], current ?? []].flat()}
         isCompared={before !== undefined}
-        hasNewCopies={reserved.some(({ to }) => to !== undefined)}
+        showsReplacements={reserved.some(({ to }) => to !== undefined)}
         hasMoved={recentMoves.length > 0}
       />
     </section>

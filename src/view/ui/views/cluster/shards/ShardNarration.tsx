@@ -31,8 +31,8 @@ export function ShardNarration() {
   const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed && isShardOverview(state));
   const showsResultStory = useView((state) => state.resultStory !== undefined);
   if (story === undefined) return null;
-  if (showsResultStory) return <StoryLayout story={story} below={null} isOfSearch />;
-  return <StoryLayout story={story} below={null} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
+  if (showsResultStory) return <StoryLayout story={story} footer={null} isOfSearch />;
+  return <StoryLayout story={story} footer={null} fallback={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
 }
 
 export function BackToShards() {

@@ -10,7 +10,7 @@ import { useServices } from "../../../shared/hooks/appContext.ts";
 
 /** Sizes for a disc with a radius of 20 units. The style sheet sets the size of its field. */
 const GLYPH_SIZES = { ...computeGlyphSizes(0.5), detail: "plain" } as const;
-const VIEW_BOX_SIDE = GLYPH_SIZES.reach / GLYPH_RADIUS_RATIO;
+const VIEW_BOX_SIDE = GLYPH_SIZES.outerRadius / GLYPH_RADIUS_RATIO;
 
 interface ShardReplicaGlyphProps {
   readonly shard: number;
@@ -18,13 +18,13 @@ interface ShardReplicaGlyphProps {
   readonly slot: number;
   readonly hues: TermHues;
   /** True if the displayed search queried this replica. */
-  readonly isAsked: boolean;
+  readonly isQueried: boolean;
   /** The offset in columns from which the replica slides in after a move. Negative means from the left. */
-  readonly slide: number;
+  readonly slideColumns: number;
 }
 
 /** Shows the replica's term, or its item count in a leaderless cluster. */
-export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardReplicaGlyphProps) {
+export function ShardReplicaGlyph({ shard, slot, hues, isQueried, slideColumns }: ShardReplicaGlyphProps) {
   const { frames } = useServices();
   const field = useRef<SVGGElement>(null);
   const getHue = useEffectEvent(hues);
@@ -34,7 +34,7 @@ export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardRe
     const figure = createReplicaGlyph(element);
     figure.resize(GLYPH_SIZES);
     const draw = ({ sharded, virtualNow }: Frame, isKeyFrame: boolean) => {
-      const replica = sharded?.shards[shard]?.copies[slot];
+      const replica = sharded?.shards[shard]?.replicas[slot];
       if (replica === undefined || !isKeyFrame) return;
       const { alive, status } = replica;
       const isPeer = status.role === "peer";
@@ -59,13 +59,13 @@ export function ShardReplicaGlyph({ shard, slot, hues, isAsked, slide }: ShardRe
   return (
     <svg
       className="shards-replica wide relative block"
-      data-slides={slide === 0 ? undefined : ""}
-      style={{ "--slide": slide } as CSSProperties}
+      data-slides={slideColumns === 0 ? undefined : ""}
+      style={{ "--slide": slideColumns } as CSSProperties}
       viewBox={`${-VIEW_BOX_SIDE / 2} ${-VIEW_BOX_SIDE / 2} ${VIEW_BOX_SIDE} ${VIEW_BOX_SIDE}`}
       aria-hidden="true"
     >
       <g ref={field} />
-      {isAsked ? <path d={`M-10 ${GLYPH_SIZES.reach + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
+      {isQueried ? <path d={`M-10 ${GLYPH_SIZES.outerRadius + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
     </svg>
   );
 }

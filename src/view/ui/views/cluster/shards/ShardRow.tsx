@@ -23,7 +23,7 @@ import { MoveDestination, MovePath } from "./ReplicaMoves.tsx";
 import { ShardReplicaGlyph } from "./ShardReplicaGlyph.tsx";
 import { showsQueriedMarks } from "./useDisplayedSearch.ts";
 
-function describeReplica({ alive, status }: ShardFrame["copies"][number], isLeader: boolean): string {
+function describeReplica({ alive, status }: ShardFrame["replicas"][number], isLeader: boolean): string {
   if (!alive) return "down";
   if (status.role === "peer") return `${plural(status.vectorCount, "item")}`;
   const role = isLeader
@@ -36,26 +36,26 @@ function describeReplica({ alive, status }: ShardFrame["copies"][number], isLead
   return `${role}, term ${status.currentTerm}`;
 }
 
-interface ReplicationLineProps extends Pick<RowProps, "machines" | "moves" | "moved"> {
+interface ReplicationLineProps extends Pick<RowProps, "machines" | "moves" | "completedMoves"> {
   readonly columns: readonly number[];
   readonly hue: number | "settled" | undefined;
   /** The data transfer from the leader's machine to a new replica. */
-  readonly growth: Pick<ReplicaMove, "from" | "to" | "done"> | undefined;
+  readonly rebuildTransfer: Pick<ReplicaMove, "from" | "to" | "fractionDone"> | undefined;
 }
 
 /** The line that joins a shard's replicas. Messages (`rowMessages.ts`) and moving replicas travel along it. */
-function ReplicationLine({ columns, hue, machines, moves, moved, growth }: ReplicationLineProps) {
+function ReplicationLine({ columns, hue, machines, moves, completedMoves, rebuildTransfer }: ReplicationLineProps) {
   const usedColumns = columns.filter((column) => column >= 0);
   const style = { "--first": Math.min(...usedColumns), "--last": Math.max(...usedColumns) } as CSSProperties;
   return (
     <span className="shards-route tall" data-hue={hue} style={style} aria-hidden="true">
       {moves.map((move) => (
-        <MovePath key={move.copy} move={move} machines={machines} />
+        <MovePath key={move.replica} move={move} machines={machines} />
       ))}
-      {moved.map((move) => (
-        <MovePath key={`${move.copy} ${move.at}`} move={move} machines={machines} />
+      {completedMoves.map((move) => (
+        <MovePath key={`${move.replica} ${move.at}`} move={move} machines={machines} />
       ))}
-      {growth === undefined ? null : <MovePath move={growth} machines={machines} />}
+      {rebuildTransfer === undefined ? null : <MovePath move={rebuildTransfer} machines={machines} />}
       <canvas />
     </span>
   );
@@ -64,9 +64,9 @@ function ReplicationLine({ columns, hue, machines, moves, moved, growth }: Repli
 interface RowHealing {
   readonly rebuild: Rebuild | undefined;
   /** The machines chosen for a new replica, in the run or in a what-if preview. */
-  readonly kept: readonly MachineId[];
+  readonly reservedMachines: readonly MachineId[];
   /** Replicas that were just rebuilt. */
-  readonly fresh: readonly ReplicaId[];
+  readonly rebuiltReplicas: readonly ReplicaId[];
 }
 
 interface RowProps {
@@ -75,17 +75,17 @@ interface RowProps {
   readonly machines: readonly MachineId[];
   readonly answer: MergedAnswer | undefined;
   /** Undefined while an open lesson question hides the shards' state. */
-  readonly trouble: ShardProblems | undefined;
+  readonly problems: ShardProblems | undefined;
   /** The machines that fail in the what-if preview. */
-  readonly supposedDead: readonly MachineId[];
+  readonly previewedDead: readonly MachineId[];
   /** Undefined if the cluster never replaces lost replicas. */
-  readonly healing: RowHealing | undefined;
+  readonly repair: RowHealing | undefined;
   /** True if `moves` comes from a what-if preview. */
   readonly isPlanned: boolean;
   /** This shard's ongoing or previewed moves. */
   readonly moves: readonly ReplicaMove[];
   /** This shard's recently completed moves. */
-  readonly moved: readonly MoveEvent[];
+  readonly completedMoves: readonly MoveEvent[];
   /** The cells at the right of the machines. */
   readonly children: ReactNode;
 }
@@ -96,35 +96,35 @@ function columnOf(machines: RowProps["machines"], machine: MachineId | undefined
 }
 
 /** Each replica's offset in columns to its previous machine, for the slide animation. */
-function useSlides(replicas: ShardFrame["copies"], machines: RowProps["machines"]): readonly number[] {
+function useSlides(replicas: ShardFrame["replicas"], machines: RowProps["machines"]): readonly number[] {
   const hosts = replicas.map(({ machine }) => machine);
-  const [last, setLast] = useState({ places: hosts, slides: hosts.map(() => 0) });
-  if (deepEqual(last.places, hosts)) return last.slides;
+  const [last, setLast] = useState({ hosts, slides: hosts.map(() => 0) });
+  if (deepEqual(last.hosts, hosts)) return last.slides;
   const slides = hosts.map((machine, slot) => {
-    const [from, to] = [columnOf(machines, last.places[slot] ?? machine), columnOf(machines, machine)];
+    const [from, to] = [columnOf(machines, last.hosts[slot] ?? machine), columnOf(machines, machine)];
     return from < 0 || to < 0 ? 0 : from - to;
   });
-  setLast({ places: hosts, slides });
+  setLast({ hosts, slides });
   return slides;
 }
 
 /** Shows the shard's item count, and its term with marks, unless it is under-replicated or cannot accept writes. */
-function ShardState({ shard, frame, trouble, healing }: RowProps) {
+function ShardState({ shard, frame, problems, repair }: RowProps) {
   const showsTerm = useView(showsQueriedMarks);
-  if (trouble?.why !== undefined) {
+  if (problems?.blockedReason !== undefined) {
     return (
       <span className="shards-stuck flagged unbroken">
-        <span className="block">cannot write:</span> {trouble.why}
+        <span className="block">cannot write:</span> {problems.blockedReason}
       </span>
     );
   }
-  const { strength } = frame;
-  if (trouble !== undefined && healing !== undefined && strength.together < strength.voters) {
-    return <UnderReplicatedLabel shard={shard} strength={strength} />;
+  const { quorumHealth } = frame;
+  if (problems !== undefined && repair !== undefined && quorumHealth.connectedVoters < quorumHealth.voters) {
+    return <UnderReplicatedLabel shard={shard} strength={quorumHealth} />;
   }
-  const running = frame.copies.filter(({ alive }) => alive);
-  const items = Math.max(0, ...(running.length > 0 ? running : frame.copies).map(({ status }) => status.vectorCount));
-  const term = showsTerm && trouble ? getShardTerm(frame) : undefined;
+  const running = frame.replicas.filter(({ alive }) => alive);
+  const items = Math.max(0, ...(running.length > 0 ? running : frame.replicas).map(({ status }) => status.vectorCount));
+  const term = showsTerm && problems ? getShardTerm(frame) : undefined;
   return (
     <span className="shards-state if-space quiet">
       <span>
@@ -136,39 +136,52 @@ function ShardState({ shard, frame, trouble, healing }: RowProps) {
 
 /** The colour of a row's line. Undefined if the shard is not working, except while a lesson question hides that. */
 function hueOfRow(
-  { frame, trouble }: Pick<RowProps, "frame" | "trouble">,
+  { frame, problems }: Pick<RowProps, "frame" | "problems">,
   hues: TermHues,
 ): ReplicationLineProps["hue"] {
-  if (trouble?.works === false) return undefined;
-  if (frame.copies.some(({ status }) => status.role === "peer")) return "settled";
-  return hues(getShardTerm(frame) ?? Math.max(...frame.copies.map(({ status }) => status.currentTerm)));
+  if (problems?.canCompleteWrites === false) return undefined;
+  if (frame.replicas.some(({ status }) => status.role === "peer")) return "settled";
+  return hues(getShardTerm(frame) ?? Math.max(...frame.replicas.map(({ status }) => status.currentTerm)));
 }
 
 export function ShardRow(row: RowProps) {
-  const { shard, frame, machines, answer, trouble, supposedDead, healing, isPlanned, moves, moved, children } = row;
+  const {
+    shard,
+    frame,
+    machines,
+    answer,
+    problems,
+    previewedDead,
+    repair,
+    isPlanned,
+    moves,
+    completedMoves,
+    children,
+  } = row;
   const services = useServices();
   const leaders = useView(({ allShards }) => allShards?.leaders[shard]);
   const hues = useMemo(() => stableTermHues(leaders ?? []), [leaders]);
   const marksQueried = useView(showsQueriedMarks);
-  const { copies, leader } = frame;
+  const { replicas, leader } = frame;
   const openShard = () => services.store.getState().showShard(shard);
   const onClick = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest("button") === null) openShard();
   };
   const part = answer?.parts.find((candidate) => candidate.shard === shard);
-  const queriedSlots = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
-  const slides = useSlides(copies, machines);
-  const columns = copies.map(({ machine }) => columnOf(machines, machine));
-  const rebuild = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
+  const queriedSlots = new Set(part?.queriedReplicas.map(({ replica }) => slotOf(replica)));
+  const slides = useSlides(replicas, machines);
+  const columns = replicas.map(({ machine }) => columnOf(machines, machine));
+  const rebuild = repair?.rebuild?.phase === "learns" ? repair.rebuild : undefined;
   const progress = rebuild && getRebuildProgress(frame, rebuild);
-  const from = leader && copies[slotOf(leader)]?.machine;
-  const growth = rebuild && from && from !== rebuild.to ? { from, to: rebuild.to, done: progress ?? 0 } : undefined;
+  const from = leader && replicas[slotOf(leader)]?.machine;
+  const growth =
+    rebuild && from && from !== rebuild.to ? { from, to: rebuild.to, fractionDone: progress ?? 0 } : undefined;
   return (
     // The whole row reacts to the pointer. For the keyboard there is a button in it.
     <tr
       className="shards-row"
       data-unasked={answer !== undefined && part === undefined ? "" : undefined}
-      data-stuck={trouble?.why && (copies.some(({ alive }) => alive) ? "writes" : "down")}
+      data-stuck={problems?.blockedReason && (replicas.some(({ alive }) => alive) ? "writes" : "down")}
       onClick={onClick}
     >
       <th scope="row">
@@ -188,20 +201,22 @@ export function ShardRow(row: RowProps) {
       </th>
       {machines.map((id, column) => {
         const slot = columns.indexOf(column);
-        const replica = rebuild?.to === id ? undefined : copies[slot];
+        const replica = rebuild?.to === id ? undefined : replicas[slot];
         const problemLabel =
-          replica === undefined || replica.membership === "voter" ? trouble?.copies[slot] : "removed";
-        const isRebuilt = replica !== undefined && healing?.fresh.includes(replicaId(slot + 1)) === true;
-        const isReserved = rebuild?.to === id || (replica === undefined && healing?.kept.includes(id) === true);
-        const isLeaving = supposedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
+          replica === undefined || replica.membership === "voter" ? problems?.replicaLabels[slot] : "removed";
+        const isRebuilt = replica !== undefined && repair?.rebuiltReplicas.includes(replicaId(slot + 1)) === true;
+        const isReserved =
+          rebuild?.to === id || (replica === undefined && repair?.reservedMachines.includes(id) === true);
+        const isLeaving = previewedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
         const incomingMove = moves.find(({ to }) => to === id);
-        const completedMove = moved.findLast(({ to }) => to === id);
+        const completedMove = completedMoves.findLast(({ to }) => to === id);
         const caption =
           problemLabel ??
           (completedMove && `from ${machineName(completedMove.from)}`) ??
           (isRebuilt ? "new" : undefined);
         const isInSync = slot < 0 ? undefined : frame.controller?.assignment.inSync.includes(replicaId(slot + 1));
-        const isLeft = slot < 0 && !isReserved && incomingMove === undefined && moved.some(({ from }) => from === id);
+        const isLeft =
+          slot < 0 && !isReserved && incomingMove === undefined && completedMoves.some(({ from }) => from === id);
         return (
           <td
             key={id}
@@ -214,13 +229,13 @@ export function ShardRow(row: RowProps) {
                 columns={columns}
                 machines={machines}
                 moves={moves}
-                moved={moved}
-                growth={growth}
+                completedMoves={completedMoves}
+                rebuildTransfer={growth}
                 hue={hueOfRow(row, hues)}
               />
             ) : null}
             {incomingMove === undefined ? null : <MoveDestination move={incomingMove} isPlanned={isPlanned} />}
-            {isReserved ? <RebuildProgress done={rebuild?.to === id ? progress : undefined} /> : null}
+            {isReserved ? <RebuildProgress fractionDone={rebuild?.to === id ? progress : undefined} /> : null}
             {isLeft ? <span className="shards-left centre rows cover" /> : null}
             {replica === undefined ? null : (
               <>
@@ -228,8 +243,8 @@ export function ShardRow(row: RowProps) {
                   shard={shard}
                   slot={slot}
                   hues={hues}
-                  isAsked={marksQueried && queriedSlots.has(slot)}
-                  slide={slides[slot] ?? 0}
+                  isQueried={marksQueried && queriedSlots.has(slot)}
+                  slideColumns={slides[slot] ?? 0}
                 />
                 <span className="only-read">
                   {describeReplica(replica, leader !== undefined && slotOf(leader) === slot)}

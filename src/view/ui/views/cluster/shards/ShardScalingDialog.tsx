@@ -58,7 +58,7 @@ function listSizesToMeasure(replicaCount: number, first: ShardedClusterSize): re
 function useMeasurements(
   replicaCount: number,
   first: ShardedClusterSize,
-): { readonly measured: Measured; readonly share: number } {
+): { readonly measured: Measured; readonly progress: number } {
   const services = useServices();
   const [measured, setMeasured] = useState<Measured>({});
   useEffect(() => {
@@ -77,7 +77,7 @@ function useMeasurements(
     });
     return () => stop.abort();
   }, [services, replicaCount, first]);
-  return { measured, share: Object.keys(measured).length / listSizesToMeasure(replicaCount, first).length };
+  return { measured, progress: Object.keys(measured).length / listSizesToMeasure(replicaCount, first).length };
 }
 
 const LABEL_HEIGHT = 15;
@@ -96,25 +96,25 @@ function spreadLabels(ys: readonly number[]): readonly number[] {
 interface ScalingChartProps {
   readonly name: string;
   readonly unit: string;
-  readonly read: (capacity: ClusterCapacity) => number;
-  readonly copies: number;
+  readonly readValue: (capacity: ClusterCapacity) => number;
+  readonly replicaCount: number;
   readonly measured: Measured;
-  readonly shown: ShardedClusterSize;
+  readonly shownSize: ShardedClusterSize;
   readonly onShow: (size: ShardedClusterSize) => void;
 }
 
 /** A chart with a line for each number of shards, over the number of machines. A press selects the nearest point. */
-function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: ScalingChartProps) {
+function ScalingChart({ name, unit, readValue, replicaCount, measured, shownSize, onShow }: ScalingChartProps) {
   const { width, height, left, right, top, bottom } = CHART;
-  const highest = Math.max(1, ...Object.values(measured).map(read)) * 1.1;
-  const counts = listMachineCounts(copies);
-  const xOf = (machines: number) => left + ((machines - copies) / (counts.length - 1)) * (width - left - right);
+  const highest = Math.max(1, ...Object.values(measured).map(readValue)) * 1.1;
+  const counts = listMachineCounts(replicaCount);
+  const xOf = (machines: number) => left + ((machines - replicaCount) / (counts.length - 1)) * (width - left - right);
   const yOf = (value: number) => top + (1 - value / highest) * (height - top - bottom);
   const lines = SHARD_COUNTS.map((shards) => ({
     shards,
     points: counts.flatMap((machines) => {
-      const capacity = measured[keyOf({ shards, machines }, copies)];
-      return capacity === undefined ? [] : [{ machines, x: xOf(machines), y: yOf(read(capacity)) }];
+      const capacity = measured[keyOf({ shards, machines }, replicaCount)];
+      return capacity === undefined ? [] : [{ machines, x: xOf(machines), y: yOf(readValue(capacity)) }];
     }),
   }));
   const labelYs = spreadLabels(lines.map(({ points }) => (points.at(-1)?.y ?? height) + 4));
@@ -124,7 +124,7 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
       .sort((a, b) => Math.hypot(a.x - x, a.y - y) - Math.hypot(b.x - x, b.y - y))[0];
     if (nearest !== undefined) onShow({ shards: nearest.shards, machines: nearest.machines });
   });
-  const shownCapacity = measured[keyOf(shown, copies)];
+  const shownCapacity = measured[keyOf(shownSize, replicaCount)];
   return (
     <figure>
       <figcaption className="small quiet">{name}</figcaption>
@@ -148,7 +148,7 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
         {lines.map(({ shards, points }, line) => {
           const last = points.at(-1);
           return (
-            <g key={shards} className="scaling-line" data-shown={shards === shown.shards ? "" : undefined}>
+            <g key={shards} className="scaling-line" data-shown={shards === shownSize.shards ? "" : undefined}>
               <polyline points={points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ")} />
               {last === undefined ? null : (
                 <text x={last.x + 8} y={labelYs[line]}>
@@ -159,10 +159,13 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
           );
         })}
         {shownCapacity === undefined ? null : (
-          <g className="scaling-shown" transform={`translate(${xOf(shown.machines)} ${yOf(read(shownCapacity))})`}>
+          <g
+            className="scaling-shown"
+            transform={`translate(${xOf(shownSize.machines)} ${yOf(readValue(shownCapacity))})`}
+          >
             <circle r="6" />
             <text y="-12" textAnchor="middle">
-              {Math.round(read(shownCapacity))} {unit}
+              {Math.round(readValue(shownCapacity))} {unit}
             </text>
           </g>
         )}
@@ -176,10 +179,10 @@ export default function ShardScalingDialog() {
   const message = useView(({ config }) => config?.cluster.processingCost) || WORK_COSTS.message;
   const scan = useView(({ config }) => config?.cluster.scanTime) || WORK_COSTS.scan;
   const [first] = useState<ShardedClusterSize>({ shards: 6, machines: Math.max(replicaCount, 6) });
-  const { measured, share } = useMeasurements(replicaCount, first);
+  const { measured, progress } = useMeasurements(replicaCount, first);
   const [shownSize, setShownSize] = useState(first);
   const openDialog = useView((state) => state.openDialog);
-  const common = { copies: replicaCount, measured, shown: shownSize, onShow: setShownSize };
+  const common = { replicaCount, measured, shownSize, onShow: setShownSize };
   const costs = `A machine takes ${formatDuration(message)} to process a message, and ${formatDuration(scan)} to scan all the data.`;
   return (
     <DialogFrame
@@ -214,18 +217,18 @@ export default function ShardScalingDialog() {
         {...common}
         name="Writes per second, by number of machines"
         unit="per second"
-        read={(capacity) => capacity.savesPerSecond}
+        readValue={(capacity) => capacity.writesPerSecond}
       />
       <ScalingChart
         {...common}
         name="Search latency in ms, by number of machines"
         unit="ms"
-        read={(capacity) => capacity.searchTime}
+        readValue={(capacity) => capacity.searchTime}
       />
       <Button className="last" aria-haspopup="dialog" onClick={() => openDialog({ kind: "cluster", size: shownSize })}>
         Start a cluster of this size…
       </Button>
-      {share < 1 ? <progress className="wide" aria-label="Cluster sizes measured" value={share} /> : null}
+      {progress < 1 ? <progress className="wide" aria-label="Cluster sizes measured" value={progress} /> : null}
     </DialogFrame>
   );
 }

@@ -24,16 +24,16 @@ interface BracketProps extends ZoneProps {
  */
 function Bracket({ sharded, previewedChange, zone, isNarrow }: BracketProps) {
   const services = useServices();
-  const isPreviewed = previewedChange?.what === "dark" && previewedChange.zone === zone;
+  const isPreviewed = previewedChange?.kind === "dark" && previewedChange.zone === zone;
   const isChoice =
-    previewedChange?.what === "dark" && !isPreviewed && getRunningMachinesInZone(sharded, zone).length > 0;
-  const choose = () => services.store.getState().previewChange({ what: "dark", zone });
+    previewedChange?.kind === "dark" && !isPreviewed && getRunningMachinesInZone(sharded, zone).length > 0;
+  const choose = () => services.store.getState().previewChange({ kind: "dark", zone });
   return (
     <HeaderMenuButton
       className={`shards-zone wide to-middle one-line ${isPreviewed ? "bold" : "strong"}`}
       aria-label={`Zone ${zone}`}
       name={`zone ${zone}`}
-      entriesIn={(frame) => buildZoneMenu(frame, zone)}
+      listEntries={(frame) => buildZoneMenu(frame, zone)}
       onChoose={isChoice ? choose : undefined}
     >
       {zone.length > 2 || isNarrow ? zone : `zone ${zone}`}
@@ -46,22 +46,22 @@ interface ZoneRowProps extends ZoneProps {
   readonly config: ShardsConfig;
   readonly machines: readonly MachineId[];
   /** The names of the columns at the right of the machines. */
-  readonly asides: readonly string[];
+  readonly sideColumns: readonly string[];
 }
 
 /** The first row of the table. Neighbouring machines of one zone share a bracket. */
-export function ZoneRow({ config, machines, asides, ...bracket }: ZoneRowProps) {
+export function ZoneRow({ config, machines, sideColumns, ...bracket }: ZoneRowProps) {
   const names = machines.map((id) => zoneOf(config, id)?.name ?? "");
-  const starts = names.flatMap((zone, at) => (zone === names[at - 1] ? [] : [{ zone, at }]));
+  const starts = names.flatMap((zone, start) => (zone === names[start - 1] ? [] : [{ zone, start }]));
   return (
     <tr className="shards-zones">
       <td />
-      {starts.map(({ zone, at }, position) => (
-        <th key={machines[at]} scope="col" colSpan={(starts[position + 1]?.at ?? names.length) - at}>
-          <Bracket {...bracket} zone={zone} isNarrow={names[at + 1] !== zone} />
+      {starts.map(({ zone, start }, position) => (
+        <th key={machines[start]} scope="col" colSpan={(starts[position + 1]?.start ?? names.length) - start}>
+          <Bracket {...bracket} zone={zone} isNarrow={names[start + 1] !== zone} />
         </th>
       ))}
-      {asides.map((name) => (
+      {sideColumns.map((name) => (
         <td key={name} className="shards-aside" />
       ))}
     </tr>

@@ -36,9 +36,9 @@ export function createWhatIfAction(previewedChange: HypotheticalChange | undefin
 
 /** True if stopping these machines alone would leave some shard unable to accept writes. */
 function wouldLoseQuorum({ shards }: ShardedClusterFrame, batch: readonly MachineId[]): boolean {
-  return shards.some(({ copies, strength: { voters, needed } }) => {
-    const stopped = copies.filter((copy) => isVotingMember(copy) && batch.some((id) => id === copy.machine));
-    return voters - stopped.length < needed;
+  return shards.some(({ replicas, quorumHealth: { voters, requiredVoters } }) => {
+    const stopped = replicas.filter((copy) => isVotingMember(copy) && batch.some((id) => id === copy.machine));
+    return voters - stopped.length < requiredVoters;
   });
 }
 
@@ -87,7 +87,7 @@ export function buildMachineMenu(
   const leaveEntry: MenuEntry = {
     id: "leaves",
     name: "What if it leaves?",
-    perform: createWhatIfAction({ what: "leaves", machine: id }),
+    perform: createWhatIfAction({ kind: "leaves", machine: id }),
   };
   return [
     [
@@ -153,7 +153,7 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
       ...entry("isolate", "Isolate", [
         { kind: "partition", groups: [[...machineIds, ...members.map(({ address }) => address)]] },
       ]),
-      ...entry("heal", "Heal the network", sharded.cuts.length === 0 ? [] : [{ kind: "heal" }]),
+      ...entry("heal", "Heal the network", sharded.disconnectedLinks.length === 0 ? [] : [{ kind: "heal" }]),
     ],
     [
       {
@@ -166,7 +166,7 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
     ],
     running.length === 0
       ? []
-      : [{ id: "dark", name: "What if it fails?", perform: createWhatIfAction({ what: "dark", zone }) }],
+      : [{ id: "dark", name: "What if it fails?", perform: createWhatIfAction({ kind: "dark", zone }) }],
   ];
   return groups.filter(({ length }) => length > 0);
 }

@@ -20,13 +20,13 @@ const MIN_SCALE = 0.45;
 const FALLBACK_SIZE: StageSize = { width: 560, height: 108 };
 
 interface Row {
-  readonly flights: MessageCanvas;
+  readonly messageCanvas: MessageCanvas;
   readonly traffic: TrafficEstimator;
 }
 
 /** For each machine, the index of its side of the partition. */
 function sidesOf(sharded: ShardedClusterFrame): readonly number[] {
-  if (sharded.cuts.length === 0) return sharded.machines.map(() => 0);
+  if (sharded.disconnectedLinks.length === 0) return sharded.machines.map(() => 0);
   const sides = findPartitionSides(sharded);
   return sharded.machines.map(({ id }) => sides.findIndex((side) => side.includes(id)));
 }
@@ -61,7 +61,7 @@ export class RowMessageRenderer {
     const existing = this.#rows.get(canvas);
     if (existing !== undefined) return existing;
     for (const oldCanvas of this.#rows.keys()) if (!oldCanvas.isConnected) this.#rows.delete(oldCanvas);
-    const row = { flights: new MessageCanvas(canvas), traffic: new TrafficEstimator() };
+    const row = { messageCanvas: new MessageCanvas(canvas), traffic: new TrafficEstimator() };
     this.#rows.set(canvas, row);
     return row;
   }
@@ -86,7 +86,7 @@ export class RowMessageRenderer {
     this.#drawnAt = realNow;
     const grid = { size: this.#size, columnCount, sides: sidesOf(sharded) };
     for (const [shard, canvas] of canvases.entries()) {
-      const columns = (sharded.shards[shard]?.copies ?? []).map((replica) =>
+      const columns = (sharded.shards[shard]?.replicas ?? []).map((replica) =>
         sharded.machines.findIndex(({ id }) => id === replica.machine),
       );
       this.#drawRow(canvas, { ...frame, flights: shardFlights[shard] ?? [] }, { ...grid, columns }, elapsed);
@@ -94,32 +94,32 @@ export class RowMessageRenderer {
   }
 
   #drawRow(canvas: HTMLCanvasElement, frame: Frame, row: ShardRowLayout, elapsed: number): void {
-    const { flights, traffic } = this.#rowOf(canvas);
-    const { virtualNow, playbackRate, playing } = frame;
+    const { messageCanvas, traffic } = this.#rowOf(canvas);
+    const { virtualNow, playbackRate, isPlaying } = frame;
     const inFlight = frame.flights.filter((flight) => isInFlight(flight, virtualNow));
-    traffic.observe(inFlight, elapsed, playbackRate, playing);
-    const isTooFast = playing && traffic.tooQuick;
+    traffic.observe(inFlight, elapsed, playbackRate, isPlaying);
+    const isTooFast = isPlaying && traffic.isTooFast;
     const messageArea: MessageArea = {
       size: row.size,
-      isCrowd: false,
+      hasClientColumns: false,
       links: [],
-      wall: undefined,
+      partitionBoundary: undefined,
       sizes: {
         isTerse: false,
         messageScale: Math.min(1, Math.max(MIN_SCALE, shardCellSize(row) / FULL_SCALE_CELL_PX)),
       },
       pathBetween: (from, to) => (!isReplica(from) || !isReplica(to) ? undefined : routeInShardRow(row, from, to)),
     };
-    const { palette, resolution, isStill } = this.#surface;
+    const { palette, resolution, reducesMotion } = this.#surface;
     // Omitting the replicas suppresses message captions, which would not fit in a row.
-    flights.draw({ ...frame, replicas: [] }, messageArea, {
+    messageCanvas.draw({ ...frame, replicas: [] }, messageArea, {
       palette,
       resolution,
-      isStill,
-      tooQuick: isTooFast,
-      chosen: undefined,
+      reducesMotion,
+      isTooFast,
+      selectedId: undefined,
     });
-    const thickness = isTooFast ? `${Math.round(trafficWidth(traffic.most))}px` : "";
+    const thickness = isTooFast ? `${Math.round(trafficWidth(traffic.maxRate))}px` : "";
     const line = canvas.parentElement?.style;
     if (line !== undefined && line.getPropertyValue("--traffic") !== thickness)
       line.setProperty("--traffic", thickness);

@@ -9,5 +9,5 @@ const MOVE_MARK_DURATION = seconds(3);
 export function areMovesSettled(state: ViewState): boolean {
   const { sharded, virtualNow } = state;
   if (sharded === undefined || selectLessonProgress(state) !== undefined) return false;
-  return sharded.moves.length === 0 && sharded.arrived.every(({ at }) => virtualNow - at > MOVE_MARK_DURATION);
+  return sharded.moves.length === 0 && sharded.completedMoves.every(({ at }) => virtualNow - at > MOVE_MARK_DURATION);
 }

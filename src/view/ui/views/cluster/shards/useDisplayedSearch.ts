@@ -21,7 +21,7 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   const answers = useView((state) => state.sharded?.answers);
   const userSearch = useView(selectUserSearch);
   const now = useView((state) => state.virtualNow);
-  const lastSearch = useView((state) => state.sharded?.lastCommanded);
+  const lastSearch = useView((state) => state.sharded?.lastUserSearch);
   const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
   // The recent answers may include another query of the same instant, so they are only a fallback.
   const candidates = userSearch && lastSearch && lastSearch.askedAt > userSearch.at ? answers : [lastSearch];

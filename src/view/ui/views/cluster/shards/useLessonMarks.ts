@@ -1,5 +1,5 @@
 /** Works out what the current lesson step highlights or hides in the shard grid. */
-import { between, millis } from "../../../../../base/units.ts";
+import { millis, timeBetween } from "../../../../../base/units.ts";
 import type { Scene } from "../../../../../model/protocol/lessons/lessonScenes.ts";
 import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
 import {
@@ -18,13 +18,13 @@ interface LessonMarks {
   /** True while a question is open. Fault indicators are hidden then, because they would give away the answer. */
   readonly isHidden: boolean;
   /** The machines that die as soon as the question is answered. */
-  readonly dying: readonly MachineId[];
+  readonly failingMachines: readonly MachineId[];
   /** The step of the lesson if it points at this machine, and otherwise undefined. */
-  readonly lookedAt: (machine: MachineId) => LessonPhase | undefined;
+  readonly highlightPhaseOf: (machine: MachineId) => LessonPhase | undefined;
   /** True if the last search that lacked a shard stays beside the newest one. */
   readonly hasTwoSearches: boolean;
   /** True if the scene is not about moves, so that marks on moved replicas would be a distraction. */
-  readonly hidesMoved: boolean;
+  readonly hidesMoveMarks: boolean;
 }
 
 /** True if the sentence or the question of `scene` has measures, and none of them counts moves. */
@@ -38,7 +38,7 @@ export function useLessonMarks(): LessonMarks {
   const script = useView(({ scenario }) => scenario?.inputs.commands) ?? [];
   const stop = progress?.step === "asking" ? getStopTime(progress) : undefined;
   const failingMachines = script.flatMap(({ at, command }) =>
-    command.kind === "crash" && stop !== undefined && at > stop && between(stop, at) <= IMMINENT_CRASH_WINDOW
+    command.kind === "crash" && stop !== undefined && at > stop && timeBetween(stop, at) <= IMMINENT_CRASH_WINDOW
       ? [command.replicaId]
       : [],
   );
@@ -46,9 +46,10 @@ export function useLessonMarks(): LessonMarks {
   const scene = progress && getCurrentScene(progress);
   return {
     isHidden: progress?.step === "asking",
-    dying: failingMachines,
-    lookedAt: (machine) => (machine === highlighted || failingMachines.includes(machine) ? progress?.step : undefined),
+    failingMachines,
+    highlightPhaseOf: (machine) =>
+      machine === highlighted || failingMachines.includes(machine) ? progress?.step : undefined,
     hasTwoSearches: scene?.picture === "twoSearches",
-    hidesMoved: scene !== undefined && measuresNoMoves(scene),
+    hidesMoveMarks: scene !== undefined && measuresNoMoves(scene),
   };
 }

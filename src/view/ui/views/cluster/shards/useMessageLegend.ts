@@ -13,20 +13,20 @@ interface MessageLegend {
   /** True if an election message, drawn as a diamond, is in flight. */
   readonly hasVotes: boolean;
   /** True if a snapshot chunk is in flight. */
-  readonly hasPieces: boolean;
+  readonly hasSnapshotChunks: boolean;
   /** The largest entry count shown beside a message, or 0 if none is shown. */
-  readonly mostCounted: number;
+  readonly maxEntryCount: number;
 }
 
 function deriveMessageLegend(frame: Frame | undefined): MessageLegend {
-  const pausedMessages = frame === undefined || frame.playing ? [] : (frame.shardFlights ?? []).flat();
+  const pausedMessages = frame === undefined || frame.isPlaying ? [] : (frame.shardFlights ?? []).flat();
   const visibleMessages = pausedMessages.filter(
     (flight) => frame !== undefined && isInFlight(flight, frame.virtualNow),
   );
   return {
     hasVotes: visibleMessages.some(({ shape }) => shape.startsWith("vote") || shape === "handover"),
-    hasPieces: visibleMessages.some(({ shape }) => shape === "snapshot"),
-    mostCounted: visibleMessages.reduce(
+    hasSnapshotChunks: visibleMessages.some(({ shape }) => shape === "snapshot"),
+    maxEntryCount: visibleMessages.reduce(
       (max, { shape, entries }) => (entries > countLabelThreshold(shape) ? Math.max(max, entries) : max),
       0,
     ),

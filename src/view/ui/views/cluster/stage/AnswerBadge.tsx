@@ -32,7 +32,7 @@ export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps)
     const pins = progress ? placePins(layout, getAnswerPins(progress)) : [];
     return placeAnswerBadge(layout, replicaId, [
       ...(linkLabels ?? []),
-      ...pins.map(({ room }) => room),
+      ...pins.map(({ box: room }) => room),
       placeConflictTag(layout, conflict),
     ]);
   }, [layout, replicaId, progress, linkLabels, conflict]);

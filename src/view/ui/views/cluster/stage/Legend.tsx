@@ -29,15 +29,23 @@ import {
   type LegendContent,
   type LegendMark,
   recordVisibleShapes,
-  type SeenShape,
+  type ShapeSighting,
 } from "./legendContent.ts";
 
 const [ENVELOPE_BODY, ENVELOPE_FLAP] = envelopePaths(ENVELOPE_SIZE.width, ENVELOPE_SIZE.height);
 
 /** An icon with its centre at the origin, in the colour of `hue`. */
-function Icon({ half, hue, children }: { readonly half: number; readonly hue: number; readonly children: ReactNode }) {
+function Icon({
+  radius,
+  hue,
+  children,
+}: {
+  readonly radius: number;
+  readonly hue: number;
+  readonly children: ReactNode;
+}) {
   return (
-    <svg viewBox={`${-half} -11 ${2 * half} 24`} width={2 * half} height={24} data-hue={hue} aria-hidden="true">
+    <svg viewBox={`${-radius} -11 ${2 * radius} 24`} width={2 * radius} height={24} data-hue={hue} aria-hidden="true">
       {children}
     </svg>
   );
@@ -49,7 +57,7 @@ function leaderlessIcon(mark: LeaderlessMark, hue: number): ReactNode {
   if (cell !== undefined) {
     const { body, part, sign, rule } = itemCellPaths({ isDeleted: false, isOverwritten: false, ...cell, hue }, 17, 20);
     return (
-      <g className="stage-item" data-look={cell.look} transform="translate(-8.5 -10)">
+      <g className="stage-item" data-look={cell.state} transform="translate(-8.5 -10)">
         <path className="stage-item-body" d={body} />
         <path className="stage-item-part" d={part} />
         <path className="stage-item-sign" d={sign} />
@@ -169,17 +177,17 @@ const UPDATE_INTERVAL_MS = 500;
 /** The entries for the current frame. `isTooFast` is true while links show numbers instead of single messages. */
 function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendContent {
   const { frames } = useServices();
-  const [content, setContent] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, leftOut: "" });
+  const [content, setContent] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, omittedText: "" });
   useEffect(() => {
     let checkedAt = Number.NEGATIVE_INFINITY;
-    const recentShapes = new Map<MessageShape, SeenShape>();
+    const recentShapes = new Map<MessageShape, ShapeSighting>();
     let runId = 0;
     return frames.subscribe((frame: Frame) => {
       const now = performance.now();
       if (frame.runId !== runId) recentShapes.clear();
       runId = frame.runId;
       recordVisibleShapes(frame, recentShapes);
-      if (frame.playing && now - checkedAt < UPDATE_INTERVAL_MS) return;
+      if (frame.isPlaying && now - checkedAt < UPDATE_INTERVAL_MS) return;
       checkedAt = now;
       const next = buildLegendContent(frame, recentShapes, isTooFast(), isDetailed);
       setContent((previous) => keepIfEqual(previous, next));
@@ -189,38 +197,38 @@ function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendCo
 }
 
 interface EntriesProps {
-  readonly use: LegendContent;
-  readonly shown?: number;
+  readonly content: LegendContent;
+  readonly shownCount?: number;
   /** True in the one-line legend, which starts with roles and logs and omits entry numbers. */
   readonly isBrief?: boolean;
 }
 
-/** The entries of the legend as items of a list, the most important first. Only the first `shown` are visible. */
-function Entries({ use, shown = Number.POSITIVE_INFINITY, isBrief = false }: EntriesProps) {
-  const shapes = use.shapes.map(({ shape, hue }) => ({
+/** The entries of the legend as items of a list, the most important first. Only the first `shownCount` are visible. */
+function Entries({ content, shownCount = Number.POSITIVE_INFINITY, isBrief = false }: EntriesProps) {
+  const shapes = content.shapes.map(({ shape, hue }) => ({
     key: `shape ${shape}`,
     icon: <MessageIcon shape={shape} hue={hue} />,
     name: MESSAGE_GLYPHS[shape].name,
   }));
-  const marks = use.marks.map((mark) => {
+  const marks = content.marks.map((mark) => {
     const { name, symbol } = isLeaderlessMark(mark)
-      ? { name: LEADERLESS_MARK_LABELS[mark], symbol: leaderlessIcon(mark, use.hue) }
+      ? { name: LEADERLESS_MARK_LABELS[mark], symbol: leaderlessIcon(mark, content.hue) }
       : MARKS[mark];
     const icon = (
-      <Icon half={11} hue={use.cellHues?.[mark] ?? use.hue}>
+      <Icon radius={11} hue={content.cellHues?.[mark] ?? content.hue}>
         {symbol}
       </Icon>
     );
     return {
       key: mark,
       icon,
-      name: mark === "folded" && !isBrief ? `hidden: ${use.leftOut}` : (use.names?.[mark] ?? name),
+      name: mark === "folded" && !isBrief ? `hidden: ${content.omittedText}` : (content.names?.[mark] ?? name),
     };
   });
   // Message shapes normally come first. In a leaderless cluster, the item cells need explaining more.
-  const entries = isBrief || use.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];
+  const entries = isBrief || content.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];
   return entries.map(({ key, icon, name }, index) => (
-    <li key={key} className="unbroken" data-away={index < shown ? undefined : ""}>
+    <li key={key} className="unbroken" data-away={index < shownCount ? undefined : ""}>
       {icon}
       {name}
     </li>
@@ -257,20 +265,20 @@ function FullLegend(props: PopupProps) {
 }
 
 /** The button shows how many entries do not fit, and opens the full legend. */
-export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
-  const content = useLegendContent(tooQuick);
+export function Legend({ isTooFast }: { readonly isTooFast: () => boolean }) {
+  const content = useLegendContent(isTooFast);
   const list = useRef<HTMLUListElement>(null);
   const overflowCount = useOverflowCount(list, content);
   const name = overflowCount > 0 ? `+${overflowCount}: full legend` : "Full legend";
   return (
     <div className="stage-legend small quiet">
-      <LegendContext value={<Entries use={content} />}>
-        <PopupButton className="fixed" kind="icon" name={name} opens="dialog" popup={FullLegend}>
+      <LegendContext value={<Entries content={content} />}>
+        <PopupButton className="fixed" kind="icon" name={name} popupKind="dialog" popup={FullLegend}>
           {overflowCount > 0 ? `+${overflowCount}` : <List size={16} aria-hidden="true" />}
         </PopupButton>
       </LegendContext>
       <ul className="stage-entries" aria-label="Legend" ref={list}>
-        <Entries use={content} shown={content.shapes.length + content.marks.length - overflowCount} />
+        <Entries content={content} shownCount={content.shapes.length + content.marks.length - overflowCount} />
       </ul>
     </div>
   );
@@ -278,26 +286,26 @@ export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
 
 /** The one-line legend of a presentation. It drops the entries that do not fit, least important first. */
 export function PresenterLegend({
-  tooQuick,
+  isTooFast,
   isDetailed,
 }: {
-  readonly tooQuick: () => boolean;
+  readonly isTooFast: () => boolean;
   readonly isDetailed: boolean;
 }) {
-  const content = useLegendContent(tooQuick, isDetailed);
+  const content = useLegendContent(isTooFast, isDetailed);
   const list = useRef<HTMLUListElement>(null);
   const overflowCount = useOverflowCount(list, content);
   return (
     <ul className="stage-entries stage-legend-line quiet" aria-label="Legend" ref={list}>
-      <Entries use={content} shown={content.shapes.length + content.marks.length - overflowCount} isBrief />
+      <Entries content={content} shownCount={content.shapes.length + content.marks.length - overflowCount} isBrief />
     </ul>
   );
 }
 
 function MessageIcon({ shape, hue }: { readonly shape: MessageShape; readonly hue: number }) {
-  const { half, neutral, parts, letter } = MESSAGE_GLYPHS[shape];
+  const { radius, isNeutral, parts, letter } = MESSAGE_GLYPHS[shape];
   return (
-    <Icon half={Math.max(11, half + 2)} hue={neutral ? 0 : hue}>
+    <Icon radius={Math.max(11, radius + 2)} hue={isNeutral ? 0 : hue}>
       {parts.map((part) => (
         <path key={part.d} d={part.d} data-paint={part.paint} />
       ))}

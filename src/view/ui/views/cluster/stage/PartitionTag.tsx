@@ -12,11 +12,11 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
   // Round down to a tenth of a second, to avoid rendering on every update.
   const age = useView(({ virtualNow }) => Math.floor((virtualNow - (partitionedAt ?? 0)) / 100_000) * 100_000);
   const groups = useView((state) => state.groups);
-  const tag = layout?.tag;
+  const tag = layout?.partitionLabel;
   if (layout === undefined || tag === undefined || partitionedAt === undefined) return null;
   const sides = groups.map((group) => formatNames(group)).join(" from ");
   // A duration below a second is not shown, because it is not interesting yet.
-  const showsAge = age >= 1_000_000 && tag.hasAge;
+  const showsAge = age >= 1_000_000 && tag.showsAge;
   const text = showsAge ? `partition, ${formatDuration(micros(age))}` : "partition";
   return (
     <span

@@ -5,8 +5,8 @@ import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { glyphTextMetrics } from "../../../drawing/figures/replicaGlyph.ts";
 
-export function ReplicaOutlines({ layout: { size, sizes, outlines = [] } }: { readonly layout: StageLayout }) {
-  const name = outlines.map(({ replicaId }) => `replica ${shownName(replicaId)}, not added yet`).join("; ");
+export function ReplicaOutlines({ layout: { size, sizes, announcedReplicas = [] } }: { readonly layout: StageLayout }) {
+  const name = announcedReplicas.map(({ replicaId }) => `replica ${shownName(replicaId)}, not added yet`).join("; ");
   return (
     <svg
       className="stage-drawing stage-outlines quiet"
@@ -14,13 +14,13 @@ export function ReplicaOutlines({ layout: { size, sizes, outlines = [] } }: { re
       role="img"
       aria-label={name}
     >
-      {outlines.map(({ replicaId, x, y, card }) => (
+      {announcedReplicas.map(({ replicaId, x, y, card }) => (
         <g key={replicaId}>
-          <circle cx={x} cy={y} r={sizes.ring} strokeWidth={2.5} strokeDasharray="0 7" strokeLinecap="round" />
-          <text className="bold centred" x={x} y={y} fontSize={glyphTextMetrics(sizes.disc).name}>
+          <circle cx={x} cy={y} r={sizes.ringRadius} strokeWidth={2.5} strokeDasharray="0 7" strokeLinecap="round" />
+          <text className="bold centred" x={x} y={y} fontSize={glyphTextMetrics(sizes.discRadius).name}>
             {shownName(replicaId)}
           </text>
-          {sizes.shows === "words" ? (
+          {sizes.visibleParts === "words" ? (
             <text className="strong centred" {...centreOf(card)} fontSize={sizes.isTerse ? 13 : 15}>
               {sizes.isTerse ? "will join" : "not added yet"}
             </text>

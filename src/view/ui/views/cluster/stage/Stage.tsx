@@ -29,7 +29,7 @@ import { useStageFigure } from "./useStageFigure.ts";
 
 /** Loaded on the first click, because the menu code would be a fifth of the initial bundle. */
 const FigureMenu = lazyComponent("The menu", () => import("./StageMenu.tsx"), {
-  closes: ({ isOpen, onClose }) => (isOpen ? onClose : undefined),
+  getCloser: ({ isOpen, onClose }) => (isOpen ? onClose : undefined),
 });
 
 const LessonPins = lazyComponent("The lesson overlay", () => import("../../../teaching/lessons/LessonMarkers.tsx"));
@@ -75,9 +75,9 @@ export function Stage() {
   const { refs, layout, tooQuick, getLinkLabels } = useStageFigure(openMenu);
   return (
     <>
-      <section className="stage" aria-label="Stage" ref={refs.field}>
+      <section className="stage" aria-label="Stage" ref={refs.viewport}>
         <div className="stage-window">
-          <div className="stage-plane" ref={refs.plane}>
+          <div className="stage-plane" ref={refs.container}>
             <div
               className="stage-figure unringed"
               ref={refs.surface}
@@ -86,17 +86,17 @@ export function Stage() {
               aria-label={`Cluster of ${plural(replicaCount, "replica")}`}
             />
             <canvas className="stage-flights" ref={refs.canvas} />
-            {layout?.outlines?.length ? <ReplicaOutlines layout={layout} /> : null}
+            {layout?.announcedReplicas?.length ? <ReplicaOutlines layout={layout} /> : null}
             <PartitionTag layout={layout} />
-            {hasConflict && layout !== undefined && !layout.sizes.copy ? <ConflictTag layout={layout} /> : null}
+            {hasConflict && layout !== undefined && !layout.sizes.copySpace ? <ConflictTag layout={layout} /> : null}
             {isLesson && layout !== undefined ? <LessonPins layout={layout} /> : null}
             {isWatched && layout !== undefined ? <AnswerBadge layout={layout} getLinkLabels={getLinkLabels} /> : null}
           </div>
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
       </section>
-      {presentsLesson && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsProtocolMarks} /> : null}
-      {showsProtocolMarks && !presentsLesson ? <Legend tooQuick={tooQuick} /> : null}
+      {presentsLesson && !isWatched ? <PresenterLegend isTooFast={tooQuick} isDetailed={showsProtocolMarks} /> : null}
+      {showsProtocolMarks && !presentsLesson ? <Legend isTooFast={tooQuick} /> : null}
     </>
   );
 }

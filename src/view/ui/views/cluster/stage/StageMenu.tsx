@@ -68,18 +68,18 @@ export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
   const { store, frames } = useServices();
   // The menu entries depend only on these parts of the state, so React renders again only when one of them changes.
   useView(
-    useShallow(({ replicas, cuts, config, group, clients, playing }) => ({
+    useShallow(({ replicas, disconnectedLinks, config, membership, clients, isPlaying }) => ({
       states: replicas.map(menuStateOf).join(),
       controller: frames.latest?.controller?.status,
       members: frames.latest?.controller?.group?.members.map(({ status }) => status).join(),
-      cuts,
+      disconnectedLinks,
       config,
-      group,
+      membership,
       clients,
-      playing,
+      isPlaying,
     })),
   );
-  const { selection, element, at } = target;
+  const { selection, element, point } = target;
   const entries = menuFor(selection, store.getState(), frames.latest);
   const anchor = useMemo(() => anchorOf(target), [target]);
   const name = selectionName(selection);
@@ -92,7 +92,7 @@ export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
       anchor={anchor}
       isOpen={isOpen}
       onClose={onClose}
-      isByKey={at === undefined}
+      viaKeyboard={point === undefined}
     />
   );
 }
@@ -106,7 +106,7 @@ interface EntryListProps extends Omit<StageMenuProps, "target"> {
   readonly element: HTMLElement | SVGElement;
   /** The place beside which the menu appears. */
   readonly anchor: Element | { readonly getBoundingClientRect: () => DOMRect };
-  readonly isByKey: boolean;
+  readonly viaKeyboard: boolean;
 }
 
 /** A list of menu entries in groups. */
@@ -116,7 +116,7 @@ export function MenuEntryList({
   entries,
   element,
   anchor: anchorElement,
-  isByKey,
+  viaKeyboard,
   isOpen,
   onClose,
 }: EntryListProps) {
@@ -143,7 +143,7 @@ export function MenuEntryList({
               return false;
             }}
           >
-            <FocusFirstMenuItem isWanted={isByKey} />
+            <FocusFirstMenuItem isEnabled={viaKeyboard} />
             <div className="bold pad-y-1 pad-x-3" aria-hidden="true">
               {name}
             </div>
@@ -176,16 +176,16 @@ function menuStateOf({ replicaId, alive, role, conditions }: ReplicaSummary): st
   return JSON.stringify([replicaId, alive ? role : "down", conditions]);
 }
 
-function EntryItem({ entry: { name, note, unavailable, key, choices, perform } }: { readonly entry: MenuEntry }) {
+function EntryItem({ entry: { name, note, unavailableReason, key, choices, perform } }: { readonly entry: MenuEntry }) {
   const services = useServices();
   if (choices === undefined || choices.length === 0) {
     return (
       <Menu.Item
         className="menu-item apart breaks"
-        disabled={choices !== undefined || unavailable !== undefined}
+        disabled={choices !== undefined || unavailableReason !== undefined}
         onClick={() => void perform?.(services)}
       >
-        <MenuItemLabel name={name} note={unavailable ?? note} />
+        <MenuItemLabel name={name} note={unavailableReason ?? note} />
         {key === undefined ? null : (
           <span className="menu-item-key faint" aria-hidden="true">
             {key}
@@ -210,12 +210,12 @@ const PAGE_BOTTOM_ANCHOR = { getBoundingClientRect: () => new DOMRect(0, innerHe
  * The position of the menu: beside the figure, or at the clicked point of a link (the middle when
  * it was selected with the keyboard).
  */
-function anchorOf({ selection, element, at }: FigureTarget) {
+function anchorOf({ selection, element, point }: FigureTarget) {
   if (selection.kind !== "link") return element;
   return {
     getBoundingClientRect: () => {
       const box = element.getBoundingClientRect();
-      const { x, y } = at ?? { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+      const { x, y } = point ?? { x: box.x + box.width / 2, y: box.y + box.height / 2 };
       return new DOMRect(x, y, 0, 0);
     },
   };

@@ -12,11 +12,11 @@ export const CONFLICT_TAG_SIZES = {
 
 /** Places the tag between the two writers, where it may cover a partition line. */
 export function placeConflictTag(
-  { replicas, taken }: StageLayout,
+  { replicas, obstacles }: StageLayout,
   conflict: ReturnType<typeof findRecentConflict>,
 ): Box | undefined {
   const [a, b] = conflict?.texts.map(({ writer }) => replicas.find(({ replicaId }) => replicaId === writer)) ?? [];
   if (a === undefined || b === undefined) return undefined;
   const line = [interpolatePoint(a, b, 0.2), interpolatePoint(a, b, 0.8)];
-  return placeTag([line], { ...taken, walls: [] }, Object.values(CONFLICT_TAG_SIZES));
+  return placeTag([line], { ...obstacles, partitionLines: [] }, Object.values(CONFLICT_TAG_SIZES));
 }

@@ -46,10 +46,10 @@ export function distanceMenuEntries(replicaId: ReplicaId, state: ViewState, fram
   if (frame === undefined || voters.length < 2) return [];
   const now = state.replicas.find((replica) => replica.replicaId === replicaId)?.conditions.distance ?? ZERO;
   const mayLeave = immovableReason(state) === undefined && voters.some((voter) => voter.replicaId === replicaId);
-  const entry = (id: string, name: string, distance: Micros | undefined): MenuGroup => {
-    if (distance === undefined) return [];
-    const latencyText = formatLatency(frame, { replicaId, distance });
-    return [commandMenuEntry(id, `${name}: ${latencyText}`, { kind: "distance", replicaId, extra: distance })];
+  const entry = (id: string, name: string, extraLatency: Micros | undefined): MenuGroup => {
+    if (extraLatency === undefined) return [];
+    const latencyText = formatLatency(frame, { replicaId, extraLatency });
+    return [commandMenuEntry(id, `${name}: ${latencyText}`, { kind: "distance", replicaId, extra: extraLatency })];
   };
   return [
     ...entry("further", "Increase latency", mayLeave ? DISTANCE_STEPS.find((step) => step > now) : undefined),
@@ -75,21 +75,21 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
     drag = next;
     redraw();
     const [currentLayout, frame] = [layout(), frames.latest];
-    const dragged = next?.hand && currentLayout?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
+    const dragged = next?.pointer && currentLayout?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
     surface.toggleAttribute("data-pulling", dragged !== undefined);
     setVisible(label.element, dragged !== undefined);
     if (next === undefined || dragged === undefined || currentLayout === undefined || frame === undefined) return;
     // Put the label above the glyph, where a finger does not cover it.
-    const offset = currentLayout.sizes.reach + LABEL_OFFSET;
+    const offset = currentLayout.sizes.outerRadius + LABEL_OFFSET;
     const point = {
       x: dragged.x,
       y: dragged.y - offset > LABEL_OFFSET ? dragged.y - offset : dragged.y + offset,
     };
-    label.say(`${formatLatency(frame, next)} to the nearest replica`, point, currentLayout.size);
+    label.setText(`${formatLatency(frame, next)} to the nearest replica`, point, currentLayout.size);
   };
 
   attachReplicaDrag(stage, {
-    onTake: (replicaId) => {
+    onDragStart: (replicaId) => {
       const state = store.getState();
       const reason = immovableReason(state) ?? (isAwaitingGuess(state) ? getLessonPauseReason(state) : undefined);
       if (reason !== undefined) state.notify(reason);
@@ -97,13 +97,13 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
         ? assignedDistance(frames.latest, replicaId)
         : undefined;
     },
-    onPull: showDrag,
+    onDragMove: showDrag,
     onDrop: async (dropped) => {
       showDrag(dropped);
       const isAccepted = await dispatchCommand(services, {
         kind: "distance",
         replicaId: dropped.replicaId,
-        extra: dropped.distance,
+        extra: dropped.extraLatency,
       });
       if (!isAccepted && drag === dropped) showDrag(undefined);
     },
@@ -111,7 +111,11 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
 
   return (frame: Frame): ReplicaDrag | undefined => {
     // A released replica stays at its new position until a frame reflects the command.
-    if (drag !== undefined && drag.hand === undefined && assignedDistance(frame, drag.replicaId) === drag.distance) {
+    if (
+      drag !== undefined &&
+      drag.pointer === undefined &&
+      assignedDistance(frame, drag.replicaId) === drag.extraLatency
+    ) {
       drag = undefined;
     }
     return drag;

@@ -12,8 +12,8 @@ import type { MenuEntry } from "./menuEntry.ts";
 
 /** The last crossed-out entry in the drawn log of `replicaId`. */
 function findLastStruckEntry({ replicas, stripIndices }: Frame, replicaId: ReplicaId) {
-  const strip = replicas.find((replica) => replica.replicaId === replicaId)?.strip ?? [];
-  const index = strip.findLastIndex(({ doomed }) => doomed);
+  const strip = replicas.find((replica) => replica.replicaId === replicaId)?.logCells ?? [];
+  const index = strip.findLastIndex(({ isDoomed }) => isDoomed);
   const [cell, logIndex] = [strip[index], stripIndices[index]];
   return cell === undefined || logIndex === undefined ? undefined : { term: cell.term, logIndex };
 }

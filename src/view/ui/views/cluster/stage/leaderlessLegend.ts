@@ -25,35 +25,37 @@ export const LEADERLESS_MARK_LABELS = {
 export type LeaderlessMark = keyof typeof LEADERLESS_MARK_LABELS;
 
 /** Marks that are drawn as the cell of an item. */
-export const MARK_CELLS: Partial<Readonly<Record<LeaderlessMark, Partial<ItemCell> & Pick<ItemCell, "look">>>> = {
-  overwritten: { look: "everywhere", isOverwritten: true },
-  conflicting: { look: "conflict" },
-  absent: { look: "missing" },
-  older: { look: "outdated" },
-  deleted: { look: "everywhere", isDeleted: true },
-  unsettled: { look: "newest" },
-  unsettledInRegion: { look: "newest" },
-  fewCopies: { look: "taken" },
-  settled: { look: "everywhere" },
+export const MARK_CELLS: Partial<Readonly<Record<LeaderlessMark, Partial<ItemCell> & Pick<ItemCell, "state">>>> = {
+  overwritten: { state: "everywhere", isOverwritten: true },
+  conflicting: { state: "conflict" },
+  absent: { state: "missing" },
+  older: { state: "outdated" },
+  deleted: { state: "everywhere", isDeleted: true },
+  unsettled: { state: "newest" },
+  unsettledInRegion: { state: "newest" },
+  fewCopies: { state: "taken" },
+  settled: { state: "everywhere" },
 };
 
 /** The marks that a frame uses, beginning with the marks for problems. */
 export function listLeaderlessMarks(frame: Frame): readonly LeaderlessMark[] {
-  const { written = [], replicas } = frame;
+  const { recentWrites = [], replicas } = frame;
   const writeQuorum = findWriteQuorum(frame);
-  const peers = replicas.flatMap(({ peer, alive }) => (peer === undefined ? [] : [{ ...peer, alive }]));
-  const hasStatus = (status: ItemStatus) => peers.some(({ standings }) => standings.includes(status));
+  const peers = replicas.flatMap(({ leaderless, alive }) =>
+    leaderless === undefined ? [] : [{ ...leaderless, alive }],
+  );
+  const hasStatus = (status: ItemStatus) => peers.some(({ itemStatuses }) => itemStatuses.includes(status));
   const isUsed: Readonly<Record<LeaderlessMark, boolean>> = {
-    overwritten: written.some(({ isOverwritten }) => isOverwritten),
+    overwritten: recentWrites.some(({ isOverwritten }) => isOverwritten),
     conflicting: hasStatus("conflict"),
     absent: hasStatus("missing"),
     older: hasStatus("outdated"),
     differing: peers.some(({ ranges, alive }) => alive && ranges.includes(false)),
     kept: peers.some(({ hints }) => hints.length > 0),
-    deleted: written.some(({ isDeleted }) => isDeleted),
+    deleted: recentWrites.some(({ isDeleted }) => isDeleted),
     unsettled: hasStatus("newest") && replicas.length <= HUE_COUNT,
     unsettledInRegion: hasStatus("newest") && replicas.length > HUE_COUNT,
-    fewCopies: hasStatus("newest") && written.some(({ copies }) => copies < writeQuorum),
+    fewCopies: hasStatus("newest") && recentWrites.some(({ replicaCount }) => replicaCount < writeQuorum),
     settled: hasStatus("everywhere"),
   };
   return Object.keys(LEADERLESS_MARK_LABELS)
@@ -66,7 +68,8 @@ export function isLeaderlessMark(mark: string): mark is LeaderlessMark {
 }
 
 /** The hue of the latest write that has not reached every replica. */
-export function pendingWriteHue({ written = [], replicas, config }: Frame): number {
-  const writer = written.findLast(({ copies }) => copies < replicas.length)?.version.stamp?.coordinator;
+export function pendingWriteHue({ recentWrites = [], replicas, config }: Frame): number {
+  const writer = recentWrites.findLast(({ replicaCount }) => replicaCount < replicas.length)?.version.stamp
+    ?.coordinator;
   return writer === undefined ? 1 : coordinatorHue(writer, config.cluster);
 }

@@ -49,7 +49,7 @@ export type LegendMark =
   | "traffic";
 
 /** When a shape was last visible, and its hue at the time. */
-export interface SeenShape {
+export interface ShapeSighting {
   readonly at: Micros;
   readonly hue: number;
 }
@@ -71,7 +71,7 @@ export interface LegendContent {
   /** Replaces the usual names of some marks. */
   readonly names?: Readonly<Partial<Record<LegendMark, string>>>;
   /** A text about the entries that the drawn logs omit; empty when there are none. */
-  readonly leftOut: string;
+  readonly omittedText: string;
 }
 
 /**
@@ -90,12 +90,12 @@ const SHAPE_ORDER: readonly MessageShape[] = [
 ];
 
 /** Stores in `recentShapes` the shapes of a frame, with their colours and the current virtual time. */
-export function recordVisibleShapes(frame: Frame, recentShapes: Map<MessageShape, SeenShape>): void {
+export function recordVisibleShapes(frame: Frame, recentShapes: Map<MessageShape, ShapeSighting>): void {
   // A labelled message explains itself.
   for (const flight of frame.flights)
     if (
       isInFlight(flight, frame.virtualNow) &&
-      !frame.followed?.messages.some((message) => message.flight === flight.id)
+      !frame.followedItem?.messages.some((message) => message.messageId === flight.id)
     )
       recentShapes.set(flight.shape, {
         at: frame.virtualNow,
@@ -106,7 +106,7 @@ export function recordVisibleShapes(frame: Frame, recentShapes: Map<MessageShape
 /** The entries of the legend for a frame. `recentShapes` has the last appearance of each shape. */
 export function buildLegendContent(
   frame: Frame,
-  recentShapes: ReadonlyMap<MessageShape, SeenShape>,
+  recentShapes: ReadonlyMap<MessageShape, ShapeSighting>,
   isTooFast: boolean,
   isDetailed = true,
 ): LegendContent {
@@ -115,11 +115,11 @@ export function buildLegendContent(
     const memory = Math.max(RETENTION_MICROS.virtual, RETENTION_MICROS.real * frame.playbackRate);
     return at !== undefined && at <= frame.virtualNow && frame.virtualNow - at <= memory;
   };
-  const shownShapes = isTooFast && frame.playing ? [] : SHAPE_ORDER.filter(isRecent);
+  const shownShapes = isTooFast && frame.isPlaying ? [] : SHAPE_ORDER.filter(isRecent);
   const shapes = shownShapes.map((shape) => ({ shape, hue: recentShapes.get(shape)?.hue ?? 0 }));
-  if (frame.written !== undefined) {
+  if (frame.recentWrites !== undefined) {
     const marks = [
-      ...(isTooFast && frame.playing ? (["traffic"] as const) : []),
+      ...(isTooFast && frame.isPlaying ? (["traffic"] as const) : []),
       ...listMemberRoles(frame),
       ...listLeaderlessMarks(frame),
       ...listIndexMarks(frame),
@@ -130,7 +130,7 @@ export function buildLegendContent(
       shapes: otherShapes,
       marks,
       hue: pendingWriteHue(frame),
-      leftOut: "",
+      omittedText: "",
       ...(frame.metadata && { names: getRoleLabels(frame) }),
     };
   }
@@ -154,9 +154,15 @@ export function buildLegendContent(
     ...rolesOf(frame),
     ...listMemberRoles(frame),
     ...listIndexMarks(frame),
-    ...marksOf(frame, isTooFast && frame.playing, isDetailed),
+    ...marksOf(frame, isTooFast && frame.isPlaying, isDetailed),
   ];
-  return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: describeOmittedEntries(frame.stripIndices) };
+  return {
+    shapes,
+    marks,
+    hue: cellHues.committed || 1,
+    cellHues,
+    omittedText: describeOmittedEntries(frame.stripIndices),
+  };
 }
 
 function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
@@ -202,8 +208,8 @@ function marksOf(frame: Frame, isTooFast: boolean, isDetailed: boolean): readonl
     marks.push(hasLeader ? "waiting" : "owed");
   }
   if (frame.controller) marks.push("inSync");
-  else if (frame.group !== undefined && hasLeader) marks.push("voters");
-  if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
+  else if (frame.membership !== undefined && hasLeader) marks.push("voters");
+  if (replicas.some(({ logCells }) => logCells.some(({ voters }) => voters !== undefined))) marks.push("members");
   if (hasCoveredCells(frame)) marks.push("covered");
   if (hasMissingCells(withCurrentMembers(frame))) marks.push("lacking");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
@@ -215,8 +221,8 @@ function marksOf(frame: Frame, isTooFast: boolean, isDetailed: boolean): readonl
 
 /** True if a drawn log has grey cells: entries that the replica has only in its snapshot. */
 function hasCoveredCells({ replicas, stripIndices }: Frame): boolean {
-  return replicas.some(({ strip, lastLogIndex }) =>
-    strip.some(({ term }, index) => term === 0 && (stripIndices[index] ?? Infinity) <= lastLogIndex),
+  return replicas.some(({ logCells, lastLogIndex }) =>
+    logCells.some(({ term }, index) => term === 0 && (stripIndices[index] ?? Infinity) <= lastLogIndex),
   );
 }
 
@@ -226,7 +232,7 @@ const MIN_MISSING_CELLS = 3;
 /** True if a drawn log has several dotted cells: entries that only other replicas have. */
 function hasMissingCells({ replicas, stripIndices }: Frame): boolean {
   const existingIndices = stripIndices.filter((_, index) =>
-    replicas.some(({ strip }) => (strip[index]?.term ?? 0) > 0),
+    replicas.some(({ logCells }) => (logCells[index]?.term ?? 0) > 0),
   );
   return replicas.some(
     ({ lastLogIndex }) => existingIndices.filter((index) => index > lastLogIndex).length >= MIN_MISSING_CELLS,
@@ -237,10 +243,10 @@ type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;
 
 /** The term of each drawn cell that a mark explains. */
 function termsOfCells({ replicas, stripIndices }: Frame, mark: CellMark): readonly number[] {
-  return replicas.flatMap(({ strip, status }) =>
-    strip.flatMap(({ term, doomed }, index) => {
+  return replicas.flatMap(({ logCells, status }) =>
+    logCells.flatMap(({ term, isDoomed }, index) => {
       const state = (stripIndices[index] ?? 0) <= status.commitIndex ? "committed" : "appended";
-      return term > 0 && (mark === "doomed" ? doomed : mark === state) ? [term] : [];
+      return term > 0 && (mark === "doomed" ? isDoomed : mark === state) ? [term] : [];
     }),
   );
 }

@@ -13,15 +13,15 @@ export function reserveLessonPlaces(
 ): ReservedPlaces | undefined {
   const scenario = state.scenario?.lesson === undefined ? state.scenario?.suspendedLesson?.scenario : state.scenario;
   if (scenario === undefined || frame.sharded !== undefined) return undefined;
-  const initial = scenario.inputs.config.cluster.replicaCount;
-  let total = initial;
+  const initialCount = scenario.inputs.config.cluster.replicaCount;
+  let total = initialCount;
   let hasRemoval = false;
   for (const { command } of scenario.inputs.commands) {
     if (command.kind === "addReplica" || command.kind === "replaceReplica") total += 1;
     if (command.kind === "changeMembers") total = Math.max(total, ...command.voters);
     hasRemoval ||= command.kind === "removeReplica" || command.kind === "changeMembers";
   }
-  if (total === initial && !hasRemoval) return undefined;
+  if (total === initialCount && !hasRemoval) return undefined;
   const progress = selectLessonProgress(state);
   const narratedScenes =
     progress?.lesson.scenes.slice(0, progress.sceneIndex + (progress.step === "coming" ? 0 : 1)) ?? [];
@@ -30,9 +30,9 @@ export function reserveLessonPlaces(
     .filter((id) => narratedScenes.some(({ say, ask }) => `${say} ${ask?.words}`.includes(nameOf(id))));
   // During a partition, a new replica starts on the leader's side.
   return {
-    initial,
+    initialCount,
     total,
-    announced: announcedReplicas,
-    beside: announcedReplicas.length === 0 ? undefined : findLiveLeader(frame),
+    announcedReplicas,
+    sameSideAs: announcedReplicas.length === 0 ? undefined : findLiveLeader(frame),
   };
 }

@@ -104,7 +104,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
 
 /** The menu entries for a client: its writes and searches, and the link to its replica. */
 export function buildClientMenu(clientId: ClientId, state: ViewState): readonly MenuGroup[] {
-  const home = state.clients.find((client) => client.clientId === clientId)?.home;
+  const home = state.clients.find((client) => client.clientId === clientId)?.homeReplica;
   const previewEntry: MenuEntry = {
     id: "preview",
     name: "Preview its search",

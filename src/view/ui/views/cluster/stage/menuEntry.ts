@@ -15,7 +15,7 @@ export interface MenuEntry {
   /** A second line that explains the action's cost. */
   readonly note?: string | undefined;
   /** Why the entry is disabled. It replaces the note. */
-  readonly unavailable?: string | undefined;
+  readonly unavailableReason?: string | undefined;
   /** The keyboard shortcut with the same effect, if there is one. */
   readonly key?: string;
   readonly perform?: (services: AppServices) => void | Promise<void>;
@@ -56,14 +56,17 @@ export function twoWayLinkCommands(kind: "cut" | "restore", from: Address, to: A
 }
 
 /** The ends of a link whose messages do not reach the other end: `a`, `b`, both or neither. */
-export function blockedSenders(a: Address, b: Address, { cuts }: ViewState): readonly Address[] {
-  const isBlocked = (from: Address, to: Address) => cuts.some((link) => link.from === from && link.to === to);
+export function blockedSenders(a: Address, b: Address, { disconnectedLinks }: ViewState): readonly Address[] {
+  const isBlocked = (from: Address, to: Address) =>
+    disconnectedLinks.some((link) => link.from === from && link.to === to);
   return [...(isBlocked(a, b) ? [a] : []), ...(isBlocked(b, a) ? [b] : [])];
 }
 
 /** The entry that restores all links; empty when no link is cut. */
-export function healMenuEntries({ cuts }: ViewState): readonly MenuGroup[] {
-  return cuts.length === 0 ? [] : [[{ ...commandMenuEntry("heal", "Heal the network", { kind: "heal" }), key: "H" }]];
+export function healMenuEntries({ disconnectedLinks }: ViewState): readonly MenuGroup[] {
+  return disconnectedLinks.length === 0
+    ? []
+    : [[{ ...commandMenuEntry("heal", "Heal the network", { kind: "heal" }), key: "H" }]];
 }
 
 /** An entry that disconnects or reconnects the link to a replica or to the controller. */

@@ -76,7 +76,7 @@ function listMessagesBetween({ flights, virtualNow }: Frame, a: Address, b: Addr
  */
 export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefined): MenuGroup {
   const entries: MenuEntry[] = [];
-  if (frame?.playing === true) {
+  if (frame?.isPlaying === true) {
     const perform = ({ session }: AppServices) => session.pause();
     entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform });
   } else if (frame !== undefined) {
@@ -110,7 +110,7 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
 
 /** A crash does not recall the messages that have left, whereas textbook figures often assume that they are lost. */
 export function dropSentMessagesEntries(sender: Address, frame: Frame | undefined): MenuGroup {
-  const dropCommands = (frame?.playing === false ? frame.flights : [])
+  const dropCommands = (frame?.isPlaying === false ? frame.flights : [])
     .filter(({ from, lostAt }) => from === sender && lostAt === undefined)
     .map(({ id }): Command => ({ kind: "message", flight: id, action: { kind: "drop" } }));
   const name = "Drop its messages";
@@ -127,17 +127,17 @@ async function applyToNextMessage(services: AppServices, command: NextMessage): 
   let outcome = await submit();
   for (
     let attempts = 1;
-    attempts < MAX_WAIT_FRAMES && foundNoMessage(outcome) && frames.latest?.playing === true;
+    attempts < MAX_WAIT_FRAMES && foundNoMessage(outcome) && frames.latest?.isPlaying === true;
     attempts += 1
   ) {
     await nextFrame(services);
     outcome = await submit();
   }
-  if (outcome?.taken === false) store.getState().notify(outcome.problem.message);
+  if (outcome?.isAccepted === false) store.getState().notify(outcome.problem.message);
 }
 
 function foundNoMessage(outcome: Awaited<ReturnType<AppServices["session"]["command"]>> | undefined): boolean {
-  return outcome?.taken === false && outcome.problem.field === "flight";
+  return outcome?.isAccepted === false && outcome.problem.field === "flight";
 }
 
 function nextFrame({ frames }: AppServices): Promise<void> {

@@ -31,7 +31,9 @@ function findRegion(name: string, { config }: ViewState): Region | undefined {
 /** What the largest connected group outside the region could do alone. */
 function describeRemainingReplicas(region: Region, state: ViewState, cluster: ClusterConfig): string {
   const health = assessClusterHealth(state, cluster);
-  const voters = health.alive.filter((replica) => canVote(replica) && !region.replicas.includes(replica.replicaId));
+  const voters = health.liveReplicas.filter(
+    (replica) => canVote(replica) && !region.replicas.includes(replica.replicaId),
+  );
   const sides = voters.map((voter) =>
     findReachableReplicas(health, voter).filter((replica) => voters.includes(replica)),
   );
@@ -66,21 +68,21 @@ const ACTIONS = [
     name: "Kill",
     list: listKillCommands,
     note: "Crash every replica in the region",
-    otherwise: "It is already down.",
+    unavailableReason: "It is already down.",
   },
   {
     id: "isolate",
     name: "Isolate",
     list: listIsolateCommands,
     note: "Disconnect the region with its clients",
-    otherwise: "It reaches no other region.",
+    unavailableReason: "It reaches no other region.",
   },
   {
     id: "restart",
     name: "Restore",
     list: listRestoreCommands,
     note: "Restart and reconnect the region",
-    otherwise: "There is nothing to restore.",
+    unavailableReason: "There is nothing to restore.",
   },
 ];
 
@@ -88,9 +90,9 @@ export function buildRegionMenu(regionName: string, state: ViewState): readonly 
   const region = findRegion(regionName, state);
   if (region === undefined) return [];
   return [
-    ACTIONS.map(({ list, otherwise, ...entry }) => ({
+    ACTIONS.map(({ list, unavailableReason, ...entry }) => ({
       ...entry,
-      unavailable: list(state, region).length === 0 ? otherwise : undefined,
+      unavailableReason: list(state, region).length === 0 ? unavailableReason : undefined,
       perform: (services) =>
         dispatchTogether(services, list(getLatestState(services), region), { name: `${entry.name} ${regionName}` }),
     })),

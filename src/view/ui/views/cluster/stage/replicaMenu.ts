@@ -130,7 +130,7 @@ type NonProcessCommand =
   | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster");
 
 /** Entries that cause or end faults of a replica's process. */
-function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusing }: ClusterKindText): MenuGroup {
+function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusal }: ClusterKindText): MenuGroup {
   const { paused, refusesWrites } = conditions;
   const entries: Record<Exclude<ReplicaCommand["kind"], NonProcessCommand>, MenuEntry | false> = {
     pause: alive && !paused && { id: "pause", name: "Pause", choices: pauseEntries(replicaId) },
@@ -138,7 +138,7 @@ function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refu
     slow: { id: "slow", name: "Speed", choices: slowEntries(replicaId) },
     crash: alive && commandMenuEntry("power", "Power off", { kind: "crash", replicaId }),
     refuseWrites:
-      !refusesWrites && commandMenuEntry("refuseWrites", refusing.order, { kind: "refuseWrites", replicaId }),
+      !refusesWrites && commandMenuEntry("refuseWrites", refusal.order, { kind: "refuseWrites", replicaId }),
     acceptWrites:
       refusesWrites && commandMenuEntry("acceptWrites", "Accept writes", { kind: "acceptWrites", replicaId }),
   };
@@ -199,7 +199,7 @@ export function clockEntries(replicaId: ReplicaId): readonly MenuEntry[] {
  * in two leaders), or from the beginning of the run.
  */
 function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup {
-  const { config, replicas, group } = state;
+  const { config, replicas, membership } = state;
   const { replicaId, alive, role } = replica;
   if (!alive || !isVotingMember(replica) || role === "leader" || !selectSupports(state, "leaderChange")) return [];
   const promoteEntry = commandMenuEntry("promote", "Force promotion", { kind: "promote", replicaId });
@@ -211,7 +211,7 @@ function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup
   if (config === undefined || region === undefined || config.cluster.initialLeader === replicaId)
     return transferEntries;
   // A replica that joined later cannot be the initial leader.
-  if (group !== undefined && replicaId > group.atFirst.cluster.replicaCount) return transferEntries;
+  if (membership !== undefined && replicaId > membership.initialConfig.cluster.replicaCount) return transferEntries;
   const { name } = region;
   const leadFromEntry: MenuEntry = {
     id: "leadFrom",

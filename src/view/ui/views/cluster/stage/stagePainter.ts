@@ -9,8 +9,8 @@ import { writeStyle } from "../../../drawing/figures/domUpdates.ts";
 import type { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
 
 export interface StageElements {
-  readonly field: HTMLElement;
-  readonly plane: HTMLElement;
+  readonly viewport: HTMLElement;
+  readonly container: HTMLElement;
   /** The element that the painter fills with the figures. */
   readonly surface: HTMLElement;
   readonly canvas: HTMLCanvasElement;
@@ -20,9 +20,9 @@ interface PainterOptions {
   readonly elements: StageElements;
   readonly frames: FrameSource;
   /** Returns the selected and highlighted elements. It is called for each frame. */
-  readonly interestIn: (frame: Frame) => StageUiState;
+  readonly getUiState: (frame: Frame) => StageUiState;
   /** Omitted while the app is loading, because the first frames have no partitions or membership changes. */
-  readonly changing?: typeof LAZY_STAGE_FEATURES;
+  readonly lazyFeatures?: typeof LAZY_STAGE_FEATURES;
   readonly onLayout?: (layout: StageLayout) => void;
 }
 
@@ -45,8 +45,8 @@ export class StagePainter {
   constructor(options: PainterOptions) {
     const { elements, frames } = options;
     this.#options = options;
-    this.figure = new ClusterFigure(elements.surface, elements.canvas, options.changing);
-    this.#surface = new CanvasSurface(elements.field, () => this.draw(), { usual: FALLBACK_SIZE });
+    this.figure = new ClusterFigure(elements.surface, elements.canvas, options.lazyFeatures);
+    this.#surface = new CanvasSurface(elements.viewport, () => this.draw(), { fallbackSize: FALLBACK_SIZE });
     this.#unsubscribe = frames.subscribe((frame, isKeyFrame) => {
       this.#frame = frame;
       this.draw(isKeyFrame);
@@ -55,12 +55,12 @@ export class StagePainter {
 
   /** Size of the stage in its own units, which are larger than CSS pixels on large screens. */
   get size(): StageSize {
-    return convertToStageUnits(this.#surface.size, this.growth);
+    return convertToStageUnits(this.#surface.size, this.scale);
   }
 
   /** CSS pixels for each unit of the stage. */
-  get growth(): number {
-    return this.#scale ?? this.#surface.palette.grow;
+  get scale(): number {
+    return this.#scale ?? this.#surface.palette.markScale;
   }
 
   /** Whether the primary pointer is a touchscreen. */
@@ -76,20 +76,20 @@ export class StagePainter {
 
   /** Between key frames, only the messages move. */
   draw(isKeyFrame = true): void {
-    const { elements, interestIn, onLayout } = this.#options;
+    const { elements, getUiState, onLayout } = this.#options;
     const frame = this.#frame;
     if (frame === undefined) return;
-    const { palette, resolution, isStill } = this.#surface;
-    const uiState = isKeyFrame ? interestIn(frame) : undefined;
+    const { palette, resolution, reducesMotion } = this.#surface;
+    const uiState = isKeyFrame ? getUiState(frame) : undefined;
     if (uiState !== undefined) {
-      this.#scale = this.figure.findGrowth(frame, this.#surface.size, palette.grow, uiState);
-      writeStyle(elements.plane, "--grow", String(this.#scale));
+      this.#scale = this.figure.findGrowth(frame, this.#surface.size, palette.markScale, uiState);
+      writeStyle(elements.container, "--grow", String(this.#scale));
     }
     const view = {
       size: this.size,
       palette,
-      resolution: Math.min(MAX_PIXEL_RATIO, resolution * this.#zoom * this.growth),
-      isStill,
+      resolution: Math.min(MAX_PIXEL_RATIO, resolution * this.#zoom * this.scale),
+      reducesMotion,
       isTouch: this.isTouch,
       realNow: performance.now(),
     };

@@ -12,7 +12,7 @@ function explainBlockedTimer(replica: ReplicaSummary): string | undefined {
   if (!replica.alive) return "It is down.";
   if (replica.conditions.paused) return "Its process is paused.";
   if (replica.role === "leader") return "A leader has no election timer.";
-  if (replica.quarantined) return "It must repair its log first.";
+  if (replica.isQuarantined) return "It must repair its log first.";
   return isVotingMember(replica) ? undefined : "Only a voter can start an election.";
 }
 
@@ -23,9 +23,9 @@ export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEnt
     perform: async (services) => {
       const isAccepted = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
       // The timer fires in a later event of this instant, which a paused run would not show.
-      if (isAccepted && !getLatestState(services).playing)
-        await takeStep(services, "next", { commanded: replica.replicaId });
+      if (isAccepted && !getLatestState(services).isPlaying)
+        await takeStep(services, "next", { commandTarget: replica.replicaId });
     },
-    unavailable: selectUnsupportedReason(state, "timeOut") ?? explainBlockedTimer(replica),
+    unavailableReason: selectUnsupportedReason(state, "timeOut") ?? explainBlockedTimer(replica),
   };
 }

@@ -1,7 +1,7 @@
 /** Connects the drawn stage with the page: focus, selection, gestures and zoom. */
 
 import { useCallback, useEffect, useRef, useState } from "react";
-import { present } from "../../../../../base/assert.ts";
+import { assertDefined } from "../../../../../base/assert.ts";
 import { lazyModule } from "../../../../../base/lazyModules.ts";
 import type { Preset } from "../../../../../data/databases/presets.ts";
 import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiveConfig.ts";
@@ -64,8 +64,8 @@ const followModule = lazyModule(() => import("../../../drawing/following/followe
  */
 export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   const services = useServices();
-  const field = useRef<HTMLDivElement>(null);
-  const plane = useRef<HTMLDivElement>(null);
+  const viewport = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const surface = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const controllerRef = useRef<StageController>(undefined);
@@ -73,10 +73,10 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   const [layout, setLayout] = useState<StageLayout>();
   useEffect(() => {
     const elements = {
-      field: present(field.current, "the stage"),
-      plane: present(plane.current, "its plane"),
-      surface: present(surface.current, "its surface"),
-      canvas: present(canvas.current, "its canvas"),
+      viewport: assertDefined(viewport.current, "the stage"),
+      container: assertDefined(container.current, "its plane"),
+      surface: assertDefined(surface.current, "its surface"),
+      canvas: assertDefined(canvas.current, "its canvas"),
     };
     const stage = new StageController(services, elements, setLayout, onOpen);
     controllerRef.current = stage;
@@ -84,9 +84,9 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
     return () => stage.destroy();
   }, [services, onOpen]);
   useEffect(() => controllerRef.current?.showPreset(preset));
-  const tooQuick = useCallback(() => controllerRef.current?.figure.tooQuick ?? false, []);
+  const tooQuick = useCallback(() => controllerRef.current?.figure.isTooFast ?? false, []);
   const getLinkLabels = useCallback(() => controllerRef.current?.figure.linkLabels, []);
-  return { refs: { field, plane, surface, canvas }, layout, tooQuick, getLinkLabels };
+  return { refs: { viewport, container, surface, canvas }, layout, tooQuick, getLinkLabels };
 }
 
 /** Controls the stage while it is on the page. */
@@ -110,8 +110,8 @@ class StageController {
     this.#services = services;
     this.#elements = elements;
     const { frames, store } = services;
-    const interestIn = (frame: Frame) => this.#interestIn(frame);
-    this.#painter = new StagePainter({ elements, frames, interestIn, onLayout, changing: LAZY_STAGE_FEATURES });
+    const getUiState = (frame: Frame) => this.#interestIn(frame);
+    this.#painter = new StagePainter({ elements, frames, getUiState, onLayout, lazyFeatures: LAZY_STAGE_FEATURES });
     this.#startBehaviours(onOpen);
     this.#startZoomWhenNear();
     this.#pointAtMessages();
@@ -138,9 +138,9 @@ class StageController {
   }
 
   #startBehaviours(onOpen: (target: FigureTarget) => void): void {
-    const { surface, plane } = this.#elements;
+    const { surface, container } = this.#elements;
     const { signal } = this.#lifetime;
-    const stage = { surface, plane, layout: () => this.figure.layout, signal };
+    const stage = { surface, container, layout: () => this.figure.layout, signal };
     const drawDraft = createPartitionPreview(surface);
     this.#pullIn = attachDistanceDrag(this.#services, stage, () => this.#painter.draw());
     attachFigureInput(surface, {
@@ -154,10 +154,10 @@ class StageController {
     attachPartitionDrag(stage, {
       onDraft: (line) => {
         drawDraft(line, this.#painter.size);
-        this.#threatened = line?.cut?.crossed ?? new Set();
+        this.#threatened = line?.partition?.crossedLinkKeys ?? new Set();
         this.#painter.draw();
       },
-      onCut: ({ groups }) => {
+      onPartition: ({ groups }) => {
         const { store } = this.#services;
         const { clients } = store.getState();
         store.getState().uncoverPanel("partitionForm");
@@ -168,41 +168,41 @@ class StageController {
 
   /** Highlights the message under the pointer on the stage and in the space-time diagram. */
   #pointAtMessages(): void {
-    const { field } = this.#elements;
+    const { viewport } = this.#elements;
     const { signal } = this.#lifetime;
     const hover = (selection: Selection | undefined) => {
       const { hoveredMessage, hoverMessage } = this.#services.store.getState();
-      const flight = selection?.kind === "message" ? selection.flight : undefined;
+      const flight = selection?.kind === "message" ? selection.messageId : undefined;
       if (flight !== hoveredMessage) hoverMessage(flight);
     };
     const onMove = ({ clientX, clientY, pointerType, buttons }: PointerEvent) => {
       if (pointerType !== "touch" && buttons === 0) hover(this.#messageAt(clientX, clientY));
     };
-    field.addEventListener("pointermove", onMove, { signal });
-    field.addEventListener("pointerleave", () => hover(undefined), { signal });
+    viewport.addEventListener("pointermove", onMove, { signal });
+    viewport.addEventListener("pointerleave", () => hover(undefined), { signal });
   }
 
   /** Loads the code for zooming when a pointer first reaches the stage. */
   #startZoomWhenNear(): void {
-    const { field, plane } = this.#elements;
+    const { viewport, container } = this.#elements;
     const { signal } = this.#lifetime;
     const start = async () => {
-      const { attachStageZoom } = await retryWithBackoff(zoomModule.load, { isWanted: () => !signal.aborted });
+      const { attachStageZoom } = await retryWithBackoff(zoomModule.load, { isStillNeeded: () => !signal.aborted });
       if (signal.aborted) return;
-      attachStageZoom(field, {
+      attachStageZoom(viewport, {
         size: () => {
-          const { size, growth } = this.#painter;
-          return { width: size.width * growth, height: size.height * growth };
+          const { size, scale } = this.#painter;
+          return { width: size.width * scale, height: size.height * scale };
         },
         onZoom: ({ x, y, k }) => {
-          plane.style.setProperty("transform", k === 1 ? "none" : `translate(${x}px, ${y}px) scale(${k})`);
+          container.style.setProperty("transform", k === 1 ? "none" : `translate(${x}px, ${y}px) scale(${k})`);
           this.#painter.zoomTo(k);
         },
         signal,
       });
     };
     // Loading can fail only when the stage was removed in the meantime.
-    field.addEventListener("pointerover", () => void start().catch(() => undefined), { once: true, signal });
+    viewport.addEventListener("pointerover", () => void start().catch(() => undefined), { once: true, signal });
   }
 
   /** The message at a position on the page. A finger may be further away from it than a mouse. */
@@ -213,7 +213,7 @@ class StageController {
     const scale = box.width > 0 ? this.#painter.size.width / box.width : 1;
     const reach = this.#painter.isTouch ? MESSAGE_HIT_RADIUS_PX.touch : MESSAGE_HIT_RADIUS_PX.mouse;
     const point = { x: (x - box.left) * scale, y: (y - box.top) * scale };
-    const flight = this.figure.flightAt(frame, point, reach);
+    const flight = this.figure.findMessageAt(frame, point, reach);
     return flight && identifyMessage(flight);
   }
 
@@ -237,8 +237,9 @@ class StageController {
   }
 
   /** The code that draws the followed item, if the item is in the shown shard. */
-  #getFollowing({ followed, sharded }: Frame): FollowingFeature | undefined {
-    if (followed === undefined || (sharded !== undefined && followed.shard !== sharded.shown)) return undefined;
+  #getFollowing({ followedItem, sharded }: Frame): FollowingFeature | undefined {
+    if (followedItem === undefined || (sharded !== undefined && followedItem.shard !== sharded.selectedShard))
+      return undefined;
     return this.#request(followModule)?.FOLLOWING_FEATURE;
   }
 
@@ -246,9 +247,9 @@ class StageController {
   #request<Module>(module: ReturnType<typeof lazyModule<Module>>): Module | undefined {
     if (this.#requestedModules.has(module)) return module.loaded;
     this.#requestedModules.add(module);
-    const isWanted = (): boolean => !this.#lifetime.signal.aborted;
-    retryWithBackoff(module.load, { isWanted }).then(
-      () => (isWanted() ? this.#painter.draw() : undefined),
+    const isStillNeeded = (): boolean => !this.#lifetime.signal.aborted;
+    retryWithBackoff(module.load, { isStillNeeded }).then(
+      () => (isStillNeeded() ? this.#painter.draw() : undefined),
       () => undefined,
     );
     return module.loaded;
@@ -265,8 +266,8 @@ class StageController {
     const preset = this.#preset;
     const feature = this.#getFollowing(frame);
     const inspected = selectInspected(state);
-    const labelsTraffic = !frame.playing && frame.preview === undefined && !hidesVerdict(state) && !isEmbedded();
-    const hasLabels = frame.followed !== undefined || (labelsTraffic && frame.flights.length > 0);
+    const labelsTraffic = !frame.isPlaying && frame.preview === undefined && !hidesVerdict(state) && !isEmbedded();
+    const hasLabels = frame.followedItem !== undefined || (labelsTraffic && frame.flights.length > 0);
     return {
       selection: selection ?? inspected,
       inspected,
@@ -275,15 +276,15 @@ class StageController {
       hovered,
       message,
       focusStops: this.#stops,
-      threatened: this.#threatened,
-      reserved: reserveLessonPlaces(state, frame),
+      linksToSever: this.#threatened,
+      reservedPlaces: reserveLessonPlaces(state, frame),
       controllerAlias: preset?.controllerName
         ? { database: preset.shortTitle, name: preset.controllerName }
         : undefined,
-      pull: this.#pullIn?.(frame),
+      drag: this.#pullIn?.(frame),
       scope: showsProtocolMarks ? "all" : state.isPresenting ? "presented" : "plain",
       following: feature,
-      readsLogs: !showsProtocolMarks && progress === undefined && story?.readsLogs === true,
+      readsLogs: !showsProtocolMarks && progress === undefined && story?.showsLogTerms === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isRevealed ? story?.trace : undefined,
     };

@@ -11,10 +11,10 @@ import type { AppServices } from "../../../shared/hooks/appContext.ts";
  * without one, cycles through the dataset's items.
  */
 export async function writeToReplica(services: AppServices, to: ReplicaId): Promise<void> {
-  const { config, clients, receipts, followed } = services.store.getState();
-  const client = clients.find(({ home }) => home === to) ?? clients[0];
+  const { config, clients, receipts, followedItem } = services.store.getState();
+  const client = clients.find(({ homeReplica }) => homeReplica === to) ?? clients[0];
   if (config === undefined || client === undefined) return;
-  const change = followed && createPriceChange(followed, suggestPrice(followed.prices));
+  const change = followedItem && createPriceChange(followedItem, suggestPrice(followedItem.prices));
   if (change !== undefined) {
     await sendItemRequest(services, { kind: "write", client: client.clientId, draft: change, to });
     return;

@@ -34,15 +34,15 @@ interface Counter {
   /** Replaces `meaning` with a breakdown of the count, if there is one. */
   readonly detail?: (state: ViewState) => string | undefined;
   /** Replaces `note` with a few words about the parts of the count. */
-  readonly parts?: (state: ViewState) => string | undefined;
+  readonly describeParts?: (state: ViewState) => string | undefined;
   /** The list that a click opens. A count above zero is then amber. */
   readonly list?: WriteListName;
   /** True if a run from the drill leaves its isolated clients out of this count, as the table does. */
   readonly omitsIsolated?: boolean;
   /** True if the counters of the modes replace this one. */
-  readonly isByMode?: boolean;
+  readonly hasModeCounters?: boolean;
   /** A presentation shows the counter only once this has been above zero, and keeps it when the user rewinds. */
-  readonly peak?: keyof ViewState["furthest"];
+  readonly peak?: keyof ViewState["peaks"];
   /** The current count, or undefined if the run has no such count. */
   readonly value: (state: ViewState) => number | undefined;
 }
@@ -53,7 +53,7 @@ const COUNTERS: readonly Counter[] = [
     singular: "stale result",
     meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
     peak: "stale",
-    value: (state) => (state.sharded === undefined ? (state.customers?.stale ?? 0) : undefined),
+    value: (state) => (state.sharded === undefined ? (state.searchQuality?.stale ?? 0) : undefined),
   },
   {
     name: "failed searches",
@@ -70,7 +70,7 @@ const COUNTERS: readonly Counter[] = [
     name: "writes",
     singular: "write",
     note: "acknowledged",
-    isByMode: true,
+    hasModeCounters: true,
     meaning: "A client added, updated or deleted a product, and was told before its timeout that the write succeeded.",
     value: ({ requests }) => requests?.writes.succeeded ?? 0,
   },
@@ -79,9 +79,9 @@ const COUNTERS: readonly Counter[] = [
     singular: "failed write",
     meaning: "Writes that were not acknowledged in time.",
     detail: describeFailedWrites,
-    parts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
+    describeParts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
     list: "failed",
-    isByMode: true,
+    hasModeCounters: true,
     peak: "failedWrites",
     value: (state) => countFailures(selectWriteFailures(state)),
   },
@@ -109,7 +109,7 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
       ? (counter.detail?.(state) ?? counter.meaning)
       : `${counter.meaning} The drill leaves out ${omittedNames}.`,
   );
-  const parts = useView((state) => counter.parts?.(state));
+  const parts = useView((state) => counter.describeParts?.(state));
   const openDialog = useView((state) => state.openDialog);
   if (value === undefined) return null;
   const { list } = counter;
@@ -232,14 +232,14 @@ export default function PresentedCounters(): ReactNode {
   const modes = useComparedModes();
   const isSplit = modes.length > 0;
   const relevant = useView(
-    useShallow(({ furthest }) => COUNTERS.filter(({ peak }) => peak === undefined || furthest[peak] > 0)),
+    useShallow(({ peaks }) => COUNTERS.filter(({ peak }) => peak === undefined || peaks[peak] > 0)),
   );
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
   return (
     <section className="counters line" aria-label="Acknowledged and lost writes" ref={cell}>
       {relevant
-        .filter(({ isByMode }) => !(isSplit && isByMode))
+        .filter(({ hasModeCounters }) => !(isSplit && hasModeCounters))
         .map((counter) => (
           <CounterItem key={counter.name} counter={counter} />
         ))}

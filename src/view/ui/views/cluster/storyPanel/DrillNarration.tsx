@@ -15,5 +15,5 @@ export default function DrillNarration(): ReactNode {
   const story = useRealRunView((state) =>
     withDrillResult(searchStory ?? selectShardedStory(state) ?? selectStory(state), state),
   );
-  return <StoryLayout story={story} below={null} isOfSearch={isAboutSearch} />;
+  return <StoryLayout story={story} footer={null} isOfSearch={isAboutSearch} />;
 }

@@ -21,13 +21,13 @@ function StepButton({
 
 /** The story of a run as a headline, with a button for the next step. */
 export function StoryHeadline({ story }: { readonly story: Story }) {
-  const { sentence, reason, more, question, step, note } = story;
+  const { sentence, reason, secondaryButton, question, step, note } = story;
   usePublishStory(story);
   return (
     <div className="headline rows starts grow scroller">
       <h2 className="headline-sentence bold balanced">{sentence}</h2>
       <p className="headline-reason">
-        {reason} {more === undefined ? null : <StepButton step={more} className="link-button" />}
+        {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}
       </p>
       {question === undefined ? null : <p className="strong">{question}</p>}
       {step === undefined ? null : <StepButton step={step} className="button" />}

@@ -8,16 +8,16 @@ import "./modeFigures.css";
 interface ModeFiguresProps {
   readonly result: ModeResult;
   /** True if only the most serious figure fits. */
-  readonly isShort?: boolean;
+  readonly isCompact?: boolean;
 }
 
 /** The lost, at-risk and failed writes of one replication mode. */
-export function ModeFigures({ result, isShort = false }: ModeFiguresProps): ReactNode {
+export function ModeFigures({ result, isCompact = false }: ModeFiguresProps): ReactNode {
   const { lost, atRisk } = result;
   const failed = countFailures(result.failures);
   // A recorded result is frozen at the switch.
   const risk = result.isRecorded ? "then at risk" : "at risk";
-  if (isShort) {
+  if (isCompact) {
     const [count, label] =
       lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, risk] : [failed, "failed"];
     return (

@@ -5,5 +5,5 @@ import { StoryLayout, StoryPanel } from "./StoryPanel.tsx";
 
 export default function SearchNarration(): ReactNode {
   const story = useSearchStory();
-  return story === undefined ? <StoryPanel /> : <StoryLayout story={story} below={null} isOfSearch />;
+  return story === undefined ? <StoryPanel /> : <StoryLayout story={story} footer={null} isOfSearch />;
 }

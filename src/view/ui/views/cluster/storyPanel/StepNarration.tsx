@@ -11,12 +11,12 @@ export default function StepNarration({ children }: { readonly children: ReactNo
   const story = useEqualView((state) => selectStepStory(state) ?? selectItemStory(state));
   const hasHint = useView(
     (state) =>
-      state.stepped !== undefined &&
+      state.stepOutcome !== undefined &&
       state.layout.sidePanel === undefined &&
       state.view === "stage" &&
       !isShardOverview(state),
   );
   if (story === undefined) return children;
   const note = hasHint ? { note: "Select a message or a replica to inspect it." } : {};
-  return <StoryLayout story={{ ...story, ...note }} below={null} />;
+  return <StoryLayout story={{ ...story, ...note }} footer={null} />;
 }

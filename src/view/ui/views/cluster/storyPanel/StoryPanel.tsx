@@ -30,19 +30,19 @@ export function WhatNextLink() {
 interface StoryLayoutProps {
   readonly story: Story;
   /** Content below the next step. */
-  readonly below: ReactNode;
+  readonly footer: ReactNode;
   /** A link that replaces the next step after it was closed. */
-  readonly instead?: ReactNode;
+  readonly fallback?: ReactNode;
   /** True for a story about the search panel, whose next step stays visible below that panel. */
   readonly isOfSearch?: boolean;
 }
 
 /** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
-export function StoryLayout({ story, below, instead, isOfSearch = false }: StoryLayoutProps) {
+export function StoryLayout({ story, footer, fallback, isOfSearch = false }: StoryLayoutProps) {
   const services = useServices();
-  const { sentence, reason, more, question, step, note, otherStep } = story;
+  const { sentence, reason, secondaryButton, question, step, note, alternativeButton } = story;
   // Such a note only points to the search panel's tabs, which are in sight.
-  const isNoteRedundant = isOfSearch && step === undefined && otherStep === undefined;
+  const isNoteRedundant = isOfSearch && step === undefined && alternativeButton === undefined;
   const linkTo = (button: StoryButton | undefined) =>
     button === undefined ? null : (
       <>
@@ -50,21 +50,21 @@ export function StoryLayout({ story, below, instead, isOfSearch = false }: Story
         <LinkButton onPress={() => performStoryAction(services, button.action)}>{button.label}</LinkButton>
       </>
     );
-  usePublishStory(instead === undefined ? story : { sentence, reason, warnsOfLoss: story.warnsOfLoss });
+  usePublishStory(fallback === undefined ? story : { sentence, reason, warnsOfLoss: story.warnsOfLoss });
   return (
     <section className="steps" aria-label="What happens" ref={keepTextFitted}>
       <div className="steps-narration">
-        <WhatIfAnswer title="steps-sentence" more="steps-reason">
+        <WhatIfAnswer title="steps-sentence" detail="steps-reason">
           <h2 className="steps-sentence">{sentence}</h2>
           <p className="steps-reason">
             {reason}
-            {linkTo(more)}
+            {linkTo(secondaryButton)}
           </p>
         </WhatIfAnswer>
       </div>
-      {instead ?? (
+      {fallback ?? (
         <div className="steps-next" data-of-search={isOfSearch ? "" : undefined}>
-          {step?.action.kind === "again" ? <StoryWhatIf cause={step.action.at} question={question} /> : null}
+          {step?.action.kind === "again" ? <StoryWhatIf causeAt={step.action.at} question={question} /> : null}
           {question === undefined || step?.action.kind === "again" ? null : (
             <p className="steps-question">{question}</p>
           )}
@@ -81,10 +81,10 @@ export function StoryLayout({ story, below, instead, isOfSearch = false }: Story
           {note === undefined ? null : (
             <p className={isNoteRedundant ? "only-read" : "steps-note"}>
               {note}
-              {linkTo(otherStep)}
+              {linkTo(alternativeButton)}
             </p>
           )}
-          {below}
+          {footer}
         </div>
       )}
     </section>
@@ -97,5 +97,7 @@ export function StoryPanel() {
   const isFresh = useView(({ undoRuns, scenario }) => undoRuns.length === 0 && scenario === undefined);
   const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed);
   const footer = isFresh ? <FirstLessonLink /> : null;
-  return <StoryLayout story={story} below={footer} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
+  return (
+    <StoryLayout story={story} footer={footer} fallback={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />
+  );
 }

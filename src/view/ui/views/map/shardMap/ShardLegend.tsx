@@ -16,16 +16,16 @@ interface ShardLegendProps {
   readonly search: ShardMapSearch | undefined;
   readonly shards: number;
   /** True if a text column does not fit beside the map. */
-  readonly isTight: boolean;
+  readonly isCramped: boolean;
 }
 
-export function ShardLegend({ scene, search, shards, isTight }: ShardLegendProps) {
+export function ShardLegend({ scene, search, shards, isCramped }: ShardLegendProps) {
   useStore(scene.store, (state) => state.version);
-  const isBrief = isTight || shards > MAX_DETAILED_SHARDS;
+  const isBrief = isCramped || shards > MAX_DETAILED_SHARDS;
   return (
     <ul className="map-key large" aria-label="Shards on the map" data-short={isBrief ? "" : undefined}>
       {Array.from({ length: shards }, (_, shard) => {
-        const isProbed = search?.asked.includes(shard);
+        const isProbed = search?.probedShards.includes(shard);
         const colour = shardColour(shard);
         const paint = isProbed === false ? {} : { background: colour, color: SHARD_TEXT_COLOUR };
         return (

@@ -60,7 +60,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
   const config = useView(({ sharded }) => sharded?.config);
-  const isOwn = useView(isQueryMapped);
+  const isUserSearch = useView(isQueryMapped);
   const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
   const isScene = useView((state) => isInLesson && isSceneOnMap(state));
   // The search would give away the answer to a question of a lesson.
@@ -78,10 +78,10 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const hasShardLegend = isScene && isBySimilarity;
   const isZoomedOut = hasShardLegend && search !== undefined && !probesOnlyRelevantShards(search);
   const mapState = useMemo(
-    () => ({ search, isOwn, isNear: isBySimilarity, hasKey: hasShardLegend, isFar: isZoomedOut }),
-    [search, isOwn, isBySimilarity, hasShardLegend, isZoomedOut],
+    () => ({ search, isUserSearch, isBySimilarity, hasShardLegend, isZoomedOut }),
+    [search, isUserSearch, isBySimilarity, hasShardLegend, isZoomedOut],
   );
-  useEffect(() => renderer.show(mapState), [renderer, mapState]);
+  useEffect(() => renderer.setState(mapState), [renderer, mapState]);
   // Zoom in on a scripted search to show the items on both sides of a shard border. Stay zoomed out if it also queries
   // shards without any of its neighbours, since those would be out of view.
   const { x, y } = (scriptedQuery === "" || isZoomedOut ? undefined : renderer.middleOf(scene.model, mapState)) ?? {};
@@ -103,12 +103,24 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
         <ShardMapHeader
           scene={scene}
           search={search}
-          isNear={isBySimilarity}
-          isTold={isInLesson}
-          toldWords={scriptedQuery}
+          isBySimilarity={isBySimilarity}
+          isInLesson={isInLesson}
+          scriptedQuery={scriptedQuery}
         />
-        <MapSurface scene={scene} look={renderer} map={map} onMap={setMap} digits={digits} key={String(isInLesson)} />
-        <NearestNames scene={scene} isOwn={isOwn} asked={(model) => renderer.asked(model, mapState)} isTold={isScene} />
+        <MapSurface
+          scene={scene}
+          renderer={renderer}
+          map={map}
+          onMap={setMap}
+          shortcutHint={digits}
+          key={String(isInLesson)}
+        />
+        <NearestNames
+          scene={scene}
+          isUserSearch={isUserSearch}
+          getOverlay={(model) => renderer.getOverlay(model, mapState)}
+          isInLesson={isScene}
+        />
         {isScene ? null : <MapToolbar scene={scene} map={map} />}
         {isInLesson ? null : (
           <>
@@ -119,9 +131,9 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
           </>
         )}
         {hasShardLegend ? (
-          <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isCramped} />
+          <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isCramped={isCramped} />
         ) : null}
-        <ShardMapFooter scene={scene} search={search} isNear={isBySimilarity} hasKey={hasShardLegend} />
+        <ShardMapFooter scene={scene} search={search} isBySimilarity={isBySimilarity} hasShardLegend={hasShardLegend} />
         <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
       </div>
     </ClockedSection>

@@ -11,27 +11,27 @@ import type { MapScene } from "../mapScene.ts";
 interface ShardMapFooterProps {
   readonly scene: MapScene;
   readonly search: ShardMapSearch | undefined;
-  readonly isNear: boolean;
+  readonly isBySimilarity: boolean;
   /** True if the shard legend already shows which shards are queried. */
-  readonly hasKey: boolean;
+  readonly hasShardLegend: boolean;
 }
 
-export function ShardMapFooter({ scene, search, isNear, hasKey }: ShardMapFooterProps) {
+export function ShardMapFooter({ scene, search, isBySimilarity, hasShardLegend }: ShardMapFooterProps) {
   useStore(scene.store, (state) => state.version);
   const { dimension } = scene.model;
-  const hasLost = scene.model.standingsOf("all").includes(REPLICA_ITEM_STATES.indexOf("lost"));
+  const hasLost = scene.model.itemStatesOf("all").includes(REPLICA_ITEM_STATES.indexOf("lost"));
   const isMissed = search?.nearest.some(({ fault }) => fault === "notAsked") === true;
-  const showsProbed = search !== undefined && !hasKey;
+  const showsProbed = search !== undefined && !hasShardLegend;
   const allSigns = [
     ["border", "shard boundary", true],
     ["asked", "asked", showsProbed],
     ["unasked", "not queried", showsProbed],
     ["missed", "near, but not queried", isMissed],
   ] as const;
-  const legendItems = allSigns.filter(([, , isUsed]) => isNear && isUsed);
+  const legendItems = allSigns.filter(([, , isUsed]) => isBySimilarity && isUsed);
   return (
     <div className="map-foot quiet" data-over="">
-      {isNear || hasLost ? (
+      {isBySimilarity || hasLost ? (
         <ul className="map-regions gap-4 line wrap" aria-label="Map legend">
           {legendItems.map(([symbol, text]) => (
             <li key={symbol} className="row" data-sign={symbol}>
@@ -40,13 +40,13 @@ export function ShardMapFooter({ scene, search, isNear, hasKey }: ShardMapFooter
           ))}
           {hasLost ? (
             <li className="row">
-              <ItemStateIcon holding="lost" />
+              <ItemStateIcon itemState="lost" />
               {ITEM_STATE_LABELS.lost}
             </li>
           ) : null}
         </ul>
       ) : null}
-      {hasKey && search !== undefined ? (
+      {hasShardLegend && search !== undefined ? (
         <p>
           <span className="map-numbers">The map projects {formatCount(dimension)} dimensions onto two.</span> On a flat
           map, points can look closer than they are.
@@ -54,7 +54,7 @@ export function ShardMapFooter({ scene, search, isNear, hasKey }: ShardMapFooter
       ) : null}
       <ArrangementProgress scene={scene} />
       <p className="map-regions-note">
-        {isNear
+        {isBySimilarity
           ? `In all ${formatCount(dimension)} dimensions, each shard is one contiguous area.`
           : "Each letter is a product, labelled with its shard."}
       </p>

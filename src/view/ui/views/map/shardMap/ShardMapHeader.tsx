@@ -13,11 +13,11 @@ interface ShardMapHeaderProps {
   readonly scene: MapScene;
   readonly search: ShardMapSearch | undefined;
   /** True if items are sharded by similarity, false if by hash. */
-  readonly isNear: boolean;
+  readonly isBySimilarity: boolean;
   /** True in a lesson, where the user cannot search. */
-  readonly isTold: boolean;
+  readonly isInLesson: boolean;
   /** The query text of a lesson's scripted search. Otherwise empty. */
-  readonly toldWords: string;
+  readonly scriptedQuery: string;
 }
 
 /** The title before the first search. */
@@ -28,11 +28,11 @@ function defaultTitle(isBySimilarity: boolean): readonly [string, string] {
 }
 
 /** Shows one search's query and result, whereas the lesson itself reports an average over many. */
-function LessonSearchSummary({ search, words }: { readonly search: ShardMapSearch; readonly words: string }) {
+function LessonSearchSummary({ search, text }: { readonly search: ShardMapSearch; readonly text: string }) {
   const [first, second] = formatShardMapTitle(search);
   return (
     <div className="map-narration map-result box large pad-x-3 pad-y-2" data-over="">
-      <p className="bold">{words === "" ? "A recent search" : `Search: “${words}”`}</p>
+      <p className="bold">{text === "" ? "A recent search" : `Search: “${text}”`}</p>
       <h2>
         {first} <span className="block">{second}</span>
       </h2>
@@ -40,16 +40,16 @@ function LessonSearchSummary({ search, words }: { readonly search: ShardMapSearc
   );
 }
 
-export function ShardMapHeader({ scene, search, isNear, isTold, toldWords }: ShardMapHeaderProps) {
+export function ShardMapHeader({ scene, search, isBySimilarity, isInLesson, scriptedQuery }: ShardMapHeaderProps) {
   const query = useView((state) => state.query);
   const mappedQuery = useView(isQueryMapped) ? query : undefined;
-  const dropped = useStore(scene.store, (state) => state.dropped);
-  const isDroppedPoint = activeDroppedMarker({ query, dropped }) !== undefined;
+  const droppedMarker = useStore(scene.store, (state) => state.droppedMarker);
+  const isDroppedPoint = activeDroppedMarker({ query, droppedMarker }) !== undefined;
   const searcher = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;
   const text = mappedQuery && (isDroppedPoint ? "A point you picked on the map." : `“${mappedQuery.label}”`);
-  const title = search === undefined ? defaultTitle(isNear) : formatShardMapTitle(search);
-  if (isTold && search !== undefined) return <LessonSearchSummary search={search} words={toldWords} />;
-  if (isTold) return <h2 className="only-read">{title.join(" ")}</h2>;
+  const title = search === undefined ? defaultTitle(isBySimilarity) : formatShardMapTitle(search);
+  if (isInLesson && search !== undefined) return <LessonSearchSummary search={search} text={scriptedQuery} />;
+  if (isInLesson) return <h2 className="only-read">{title.join(" ")}</h2>;
   const hint = query.problem ?? text ?? `${searcher}Your query is placed on the map too.`;
-  return <MapHeader title={title} hint={<MapHint scene={scene} words={hint} hasCross={mappedQuery !== undefined} />} />;
+  return <MapHeader title={title} hint={<MapHint scene={scene} text={hint} hasCross={mappedQuery !== undefined} />} />;
 }

@@ -17,17 +17,17 @@ const LOST_CODE = REPLICA_ITEM_STATES.indexOf("lost");
 const MAX_LISTED_LOST_ITEMS = 20;
 
 interface ShardItems {
-  held: number;
-  readonly lost: number[];
+  itemCount: number;
+  readonly lostPositions: number[];
 }
 
 function itemsOf(model: MapModel, shards: number): readonly ShardItems[] {
-  const itemsByShard = Array.from({ length: shards }, (): ShardItems => ({ held: 0, lost: [] }));
-  for (const [position, code] of model.standingsOf("all").entries()) {
+  const itemsByShard = Array.from({ length: shards }, (): ShardItems => ({ itemCount: 0, lostPositions: [] }));
+  for (const [position, code] of model.itemStatesOf("all").entries()) {
     const items = itemsByShard[model.shards?.[position] ?? 0];
     if (code === 0 || items === undefined) continue;
-    if (code === LOST_CODE) items.lost.push(position);
-    else items.held += 1;
+    if (code === LOST_CODE) items.lostPositions.push(position);
+    else items.itemCount += 1;
   }
   return itemsByShard;
 }
@@ -66,7 +66,7 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
   return (
     <section className="map-list column gap-1 box pad-y-2 pad-x-3" aria-label="Shard list">
       <ul className="scroller grow">
-        {itemsOf(model, shards).map(({ held, lost }, shard) => (
+        {itemsOf(model, shards).map(({ itemCount, lostPositions }, shard) => (
           <li key={shardName(shard)}>
             <button
               type="button"
@@ -76,8 +76,8 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
             >
               <b>{shardName(shard)}</b>{" "}
               <span className="grow">
-                {plural(held, "item")}
-                {lost.length === 0 ? "" : `, ${formatCount(lost.length)} lost`}
+                {plural(itemCount, "item")}
+                {lostPositions.length === 0 ? "" : `, ${formatCount(lostPositions.length)} lost`}
               </span>{" "}
               {search === undefined ? null : <span className="quiet">{describeShardProbe(shard, search)}</span>}
             </button>
@@ -92,7 +92,7 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
                   />
                 ) : null,
               )}
-              {lost.slice(0, MAX_LISTED_LOST_ITEMS).map((position) => (
+              {lostPositions.slice(0, MAX_LISTED_LOST_ITEMS).map((position) => (
                 <ItemRow key={`lost ${position}`} scene={scene} id={model.ids[position] ?? ""} state="lost" />
               ))}
             </ul>

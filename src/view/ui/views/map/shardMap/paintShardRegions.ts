@@ -42,10 +42,10 @@ function paintLetters(
   points: readonly RegionPoint[],
   colour: string,
 ): void {
-  const minSpacing = LETTER_SPACING_PX * colours.grow;
+  const minSpacing = LETTER_SPACING_PX * colours.markScale;
   const lettersByCell = new Map<string, Point>();
   const unlettered: Point[] = [];
-  context.font = `650 ${Math.round(LETTER_SIZE_PX * colours.grow)}px ${colours.font}`;
+  context.font = `650 ${Math.round(LETTER_SIZE_PX * colours.markScale)}px ${colours.font}`;
   context.textAlign = "center";
   context.fillStyle = colour;
   for (const point of points) {
@@ -56,7 +56,7 @@ function paintLetters(
     if (nearbyLetters.some((otherPoint) => distance(otherPoint, point) < minSpacing)) unlettered.push(point);
     else {
       lettersByCell.set(`${column} ${row}`, point);
-      context.fillText(shardName(point.region), point.x, point.y + LETTER_SIZE_PX * 0.36 * colours.grow);
+      context.fillText(shardName(point.region), point.x, point.y + LETTER_SIZE_PX * 0.36 * colours.markScale);
     }
   }
   context.textAlign = "left";
@@ -65,10 +65,10 @@ function paintLetters(
 
 /** Hash sharding scatters every shard across the map, so each item is drawn as its shard's letter. */
 export function paintHashedShards(layer: BasePointLayer, points: readonly RegionPoint[]): void {
-  const { context, reach } = layer;
+  const { context, regionRadius } = layer;
   const { line: outlineColour, panel: groundColour, ink3: mutedColour } = layer.colours;
-  fillDiscs(context, points, reach, outlineColour);
-  fillDiscs(context, points, reach - OUTLINE_WIDTH.other, groundColour);
+  fillDiscs(context, points, regionRadius, outlineColour);
+  fillDiscs(context, points, regionRadius - OUTLINE_WIDTH.other, groundColour);
   paintLetters(layer, points, mutedColour);
 }
 
@@ -78,10 +78,10 @@ export function paintShardRegions(
   points: readonly RegionPoint[],
   probedShards?: readonly number[],
 ): void {
-  const { context, colours, reach, radius } = layer;
-  const outer = filterBorderPoints(points, reach);
+  const { context, colours, regionRadius, radius } = layer;
+  const outer = filterBorderPoints(points, regionRadius);
   const outerPoints = new Set(outer);
-  const { borders, drawCells } = computeVoronoiRegions(outer, reach);
+  const { borders, drawCells } = computeVoronoiRegions(outer, regionRadius);
   const isProbed = (shard: number) => probedShards?.includes(shard) ?? true;
   const tint = (shard: number, strength: number) => interpolateRgb(colours.surface, shardColour(shard))(strength);
   const lineOf = (shard: number) => tint(shard, isProbed(shard) ? 1 : TINT_STRENGTH.otherLines);
@@ -100,8 +100,8 @@ export function paintShardRegions(
       context.restore();
     };
     const tintKey = isProbed(shard) ? "asked" : "other";
-    fill(reach, lineOf(shard));
-    fill(reach - OUTLINE_WIDTH[tintKey], tint(shard, TINT_STRENGTH[tintKey]));
+    fill(regionRadius, lineOf(shard));
+    fill(regionRadius - OUTLINE_WIDTH[tintKey], tint(shard, TINT_STRENGTH[tintKey]));
   }
   context.lineCap = "round";
   for (const isEmphasised of [false, true]) {
@@ -109,7 +109,7 @@ export function paintShardRegions(
       if (between.some(isProbed) !== isEmphasised) continue;
       context.strokeStyle = isEmphasised ? colours.ink2 : colours.lineStrong;
       // On a small map a thick border would hide the smallest pieces.
-      context.lineWidth = Math.min(reach / 8, BORDER[isEmphasised ? "asked" : "other"] * colours.grow);
+      context.lineWidth = Math.min(regionRadius / 8, BORDER[isEmphasised ? "asked" : "other"] * colours.markScale);
       context.beginPath();
       context.moveTo(a.x, a.y);
       context.lineTo(b.x, b.y);
@@ -117,8 +117,8 @@ export function paintShardRegions(
     }
   }
   // On a phone, the area around a point is too small for a letter.
-  const fitsLetters = reach >= LETTER_SIZE_PX * colours.grow;
-  const pieces = fitsLetters ? computeVoronoiRegions(points, reach).pieces : [];
+  const fitsLetters = regionRadius >= LETTER_SIZE_PX * colours.markScale;
+  const pieces = fitsLetters ? computeVoronoiRegions(points, regionRadius).pieces : [];
   const strayIndices = new Set(pieces.filter(({ length }) => length < MIN_ITEMS_FOR_LABEL).flat());
   for (const shard of shards) {
     const discs = points.filter(({ region }, index) => region === shard && !strayIndices.has(index));

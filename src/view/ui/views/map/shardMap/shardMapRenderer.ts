@@ -22,13 +22,13 @@ import { SHARD_TEXT_COLOUR, shardColour } from "./shardColours.ts";
 export interface ShardMapState {
   readonly search: ShardMapSearch | undefined;
   /** True if the user started the search, rather than a simulated client. */
-  readonly isOwn: boolean;
+  readonly isUserSearch: boolean;
   /** True if items are sharded by similarity, so that each shard is a region. */
-  readonly isNear: boolean;
+  readonly isBySimilarity: boolean;
   /** True if the legend lists each shard's categories, so that regions only need their letters. */
-  readonly hasKey: boolean;
+  readonly hasShardLegend: boolean;
   /** True if a lesson shows a search without zooming in. Only items with a problem are then labelled. */
-  readonly isFar: boolean;
+  readonly isZoomedOut: boolean;
 }
 
 /** Sizes in CSS pixels of the disc with a region's letter, and of its categories. Narrow maps show only the disc. */
@@ -46,15 +46,15 @@ const CLOSE_UP_BIAS = { x: 0.85, y: 0.5 } as const;
 
 interface RegionName {
   readonly shard: number;
-  readonly kinds: string;
+  readonly categories: string;
 }
 
 function inRegions({ shards }: MapModel, points: readonly AreaPoint[]): readonly RegionPoint[] {
   return points.map(({ x, y, position }) => ({ x, y, region: shards?.[position] ?? 0 }));
 }
 
-function discSize({ width, unit }: MapPaintContext): number {
-  return unit * (width < LABEL_SIZES.leastWidth ? LABEL_SIZES.narrowDisc : LABEL_SIZES.disc);
+function discSize({ width, uiScale }: MapPaintContext): number {
+  return uiScale * (width < LABEL_SIZES.leastWidth ? LABEL_SIZES.narrowDisc : LABEL_SIZES.disc);
 }
 
 /** The categories that have at least `minFraction` of the items at `positions`, the most frequent first. */
@@ -93,16 +93,16 @@ export class ShardMapRenderer implements MapRenderer {
         const extraWidth =
           categories === ""
             ? 0
-            : LABEL_SIZES.gap * context.unit + measureTextWidth(context, categories, { size: LABEL_SIZES.kinds });
+            : LABEL_SIZES.gap * context.uiScale + measureTextWidth(context, categories, { size: LABEL_SIZES.kinds });
         return { width: discSize(context) + extraWidth, height: discSize(context) };
       },
       paint: (context, region, origin) => this.#paintName(context, region, origin),
-      isNeeded: true,
-      keyOf: () => `${this.#state?.isNear} ${this.#state?.hasKey}`,
+      needsAllNames: true,
+      keyOf: () => `${this.#state?.isBySimilarity} ${this.#state?.hasShardLegend}`,
     };
   }
 
-  show(state: ShardMapState): void {
+  setState(state: ShardMapState): void {
     this.#state = state;
     this.#scene.repaint();
   }
@@ -111,55 +111,57 @@ export class ShardMapRenderer implements MapRenderer {
     const points = model.pointsOf("all");
     const state = this.#state;
     if (state === undefined) return points;
-    const probedShards = state.search?.asked;
+    const probedShards = state.search?.probedShards;
     const paintNormalItems = (layer: BasePointLayer) => {
       const items = inRegions(model, layer.items);
-      if (state.isNear) paintShardRegions(layer, items, probedShards);
+      if (state.isBySimilarity) paintShardRegions(layer, items, probedShards);
       else paintHashedShards(layer, items);
     };
     return {
       ...points,
-      key: `${points.key} ${state.isNear} ${probedShards?.toSorted().join()}`,
-      paintHeld: paintNormalItems,
+      key: `${points.key} ${state.isBySimilarity} ${probedShards?.toSorted().join()}`,
+      paintNormalItems,
     };
   }
 
   /**
    * The current search as the map shows it. React passes a `state` that may be newer than the one of the last drawing.
    */
-  asked(model: MapModel, state: ShardMapState | undefined = this.#state): QueryOverlay | undefined {
+  getOverlay(model: MapModel, state: ShardMapState | undefined = this.#state): QueryOverlay | undefined {
     const { store: mapStore, services } = this.#scene;
-    const { dropped } = mapStore.getState();
+    const { droppedMarker } = mapStore.getState();
     if (!model.isLaidOut || model.size === 0) return undefined;
     // While the query marker is dragged, highlight the nearest items on the 2D map.
-    if (dropped !== undefined && dropped.vector === undefined) {
-      const nearest = nearestShownItems(model, "all", dropped, HIGHLIGHT_COUNT);
+    if (droppedMarker !== undefined && droppedMarker.vector === undefined) {
+      const nearest = nearestShownItems(model, "all", droppedMarker, HIGHLIGHT_COUNT);
       const highlights = nearest.map((position) => ({
         position,
         name: model.nameAt(position),
         note: "",
         tone: "ink" as const,
       }));
-      return { cross: dropped, lit: highlights, isOfWords: false };
+      return { cross: droppedMarker, highlights, isTextQuery: false };
     }
-    const { search, isOwn = false, isNear = true, isFar = false } = state ?? {};
+    const { search, isUserSearch = false, isBySimilarity = true, isZoomedOut = false } = state ?? {};
     const { query } = services.store.getState();
     const highlights = (search?.nearest ?? []).flatMap((neighbour): readonly HighlightedItem[] => {
       const position = model.positions.get(neighbour.id);
       if (position === undefined) return [];
       const tone = neighbour.fault === undefined || neighbour.fault === "notAsked" ? "ink" : "amberText";
       // Hash sharding has no regions, so add the shard's letter to the name.
-      const name = isNear ? model.nameAt(position) : `${model.nameAt(position)} (${shardName(neighbour.shard)})`;
+      const name = isBySimilarity
+        ? model.nameAt(position)
+        : `${model.nameAt(position)} (${shardName(neighbour.shard)})`;
       return [{ position, name, note: describeNeighbourFault(neighbour), tone }];
     });
-    const item = isOwn && query.itemId !== undefined ? model.positions.get(query.itemId) : undefined;
+    const item = isUserSearch && query.itemId !== undefined ? model.positions.get(query.itemId) : undefined;
     const itemPoint = item === undefined ? undefined : itemCoordinates(model, item);
-    const queryPoint = isOwn && dropped?.vector === query.vector ? dropped : itemPoint;
+    const queryPoint = isUserSearch && droppedMarker?.vector === query.vector ? droppedMarker : itemPoint;
     // A text query has no position until its results arrive.
     if (queryPoint === undefined && highlights.length === 0) return undefined;
     const cross = queryPoint ?? geometricMedian(highlights.map(({ position }) => itemCoordinates(model, position)));
-    const labelledItems = isFar ? highlights.filter(({ note }) => note !== "") : highlights;
-    return { cross, lit: labelledItems, isOfWords: isOwn && query.text !== "" };
+    const labelledItems = isZoomedOut ? highlights.filter(({ note }) => note !== "") : highlights;
+    return { cross, highlights: labelledItems, isTextQuery: isUserSearch && query.text !== "" };
   }
 
   /**
@@ -167,9 +169,9 @@ export class ShardMapRenderer implements MapRenderer {
    * side.
    */
   middleOf(model: MapModel, state: ShardMapState): Point | undefined {
-    const { cross, lit = [] } = this.asked(model, state) ?? {};
+    const { cross, highlights = [] } = this.getOverlay(model, state) ?? {};
     if (cross === undefined) return undefined;
-    const points = lit.map(({ position }) => itemCoordinates(model, position));
+    const points = highlights.map(({ position }) => itemCoordinates(model, position));
     const [farthest = cross] = points.sort((a, b) => distance(b, cross) - distance(a, cross));
     return {
       x: cross.x + CLOSE_UP_BIAS.x * (farthest.x - cross.x),
@@ -178,12 +180,12 @@ export class ShardMapRenderer implements MapRenderer {
   }
 
   /** A neighbour in a shard that was not queried gets a double ring, since it is neither stale nor lost. */
-  paintLit(context: MapPaintContext, _: MapModel, { tone, note }: HighlightedItem): void {
+  paintHighlight(context: MapPaintContext, _: MapModel, { tone, note }: HighlightedItem): void {
     if (tone !== "ink" || note === "") {
       paintNeighbour(context, tone === "ink" ? "held" : "missing");
       return;
     }
-    const { canvas, colours, mark } = context;
+    const { canvas, colours, markScale } = context;
     for (const [radius, colour] of [
       [RINGS.outer + 2, colours.surface],
       [RINGS.outer, colours.ink],
@@ -193,14 +195,14 @@ export class ShardMapRenderer implements MapRenderer {
     ] as const) {
       canvas.fillStyle = colour;
       canvas.beginPath();
-      canvas.arc(0, 0, radius * mark, 0, 2 * Math.PI);
+      canvas.arc(0, 0, radius * markScale, 0, 2 * Math.PI);
       canvas.fill();
     }
   }
 
   noteOf(model: MapModel, position: number): string {
     const shard = shardName(model.shards?.[position] ?? 0);
-    const itemState = model.standingAt("all", position);
+    const itemState = model.itemStateAt("all", position);
     // An item can be deleted while the pointer is on it.
     return itemState === "held"
       ? `is in ${shard}`
@@ -216,7 +218,7 @@ export class ShardMapRenderer implements MapRenderer {
   #regionsOf(model: MapModel, points: readonly AreaPoint[], regionRadius: number): readonly string[] {
     this.#regionNames.clear();
     const names = points.map(() => "");
-    if (this.#state?.isNear !== true) return names;
+    if (this.#state?.isBySimilarity !== true) return names;
     const items = inRegions(model, points);
     const namedShards = new Set<number>();
     for (const [index, piece] of computeVoronoiRegions(items, regionRadius).pieces.entries()) {
@@ -226,38 +228,38 @@ export class ShardMapRenderer implements MapRenderer {
       const name = `${shard} ${index}`;
       const positions = piece.flatMap((pointIndex) => points[pointIndex]?.position ?? []);
       const categories = topCategories(model, positions, 1 / 4).slice(0, 2);
-      this.#regionNames.set(name, { shard, kinds: categories.join(", ") });
+      this.#regionNames.set(name, { shard, categories: categories.join(", ") });
       for (const pointIndex of piece) names[pointIndex] = name;
     }
     return names;
   }
 
   #kindsBeside(region: string, { width }: MapPaintContext): string {
-    return width < LABEL_SIZES.leastWidth || this.#state?.hasKey === true
+    return width < LABEL_SIZES.leastWidth || this.#state?.hasShardLegend === true
       ? ""
-      : (this.#regionNames.get(region)?.kinds ?? "");
+      : (this.#regionNames.get(region)?.categories ?? "");
   }
 
   /** Draws the letter of a region on a disc, which is hollow if the search does not ask it, and its categories. */
   #paintName(context: MapPaintContext, region: string, { x, y }: Point): void {
-    const { canvas, colours, unit } = context;
+    const { canvas, colours, uiScale } = context;
     const shard = this.#regionNames.get(region)?.shard ?? 0;
-    const isProbed = this.#state?.search?.asked.includes(shard) ?? true;
+    const isProbed = this.#state?.search?.probedShards.includes(shard) ?? true;
     const size = discSize(context);
     const middle = { x: x + size / 2, y: y - BASELINE_RATIO * size + size / 2 };
     canvas.beginPath();
-    canvas.arc(middle.x, middle.y, size / 2 - unit, 0, 2 * Math.PI);
+    canvas.arc(middle.x, middle.y, size / 2 - uiScale, 0, 2 * Math.PI);
     canvas.fillStyle = isProbed ? shardColour(shard) : colours.surface;
     canvas.fill();
     canvas.strokeStyle = shardColour(shard);
-    canvas.lineWidth = 2 * unit;
+    canvas.lineWidth = 2 * uiScale;
     canvas.stroke();
     canvas.font = `750 ${Math.round(LETTER_SIZE_RATIO * size)}px ${colours.font}`;
     canvas.fillStyle = isProbed ? SHARD_TEXT_COLOUR : colours.ink3;
     canvas.textAlign = "center";
     canvas.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SIZE_RATIO * size);
     canvas.textAlign = "left";
-    const origin = { x: x + size + LABEL_SIZES.gap * unit, y: middle.y + 0.36 * LABEL_SIZES.kinds * unit };
+    const origin = { x: x + size + LABEL_SIZES.gap * uiScale, y: middle.y + 0.36 * LABEL_SIZES.kinds * uiScale };
     const type = {
       size: LABEL_SIZES.kinds,
       weight: isProbed ? 600 : 450,

@@ -18,7 +18,7 @@ export function isQueryMapped(state: ViewState): boolean {
 /** Keeps each client's search on screen long enough to read, since there can be many per second. */
 function useThrottledSearch(): MergedAnswer | undefined {
   const latest = useDisplayedSearch();
-  const isChanging = useView((state) => state.playing && selectUserSearch(state) === undefined);
+  const isChanging = useView((state) => state.isPlaying && selectUserSearch(state) === undefined);
   const [heldSearch, setHeldSearch] = useState(latest);
   const heldSince = useRef(performance.now());
   const isHolding =

@@ -25,7 +25,7 @@ function Caption({ member: { kind, name, shape, role, term, faults } }: { readon
   const fault = faults.find((candidate) => candidate.kind !== "clock");
   return (
     <p className="compact-caption" aria-hidden="true">
-      {fault === undefined ? null : <span className="warning strong">{fault.words}</span>}{" "}
+      {fault === undefined ? null : <span className="warning strong">{fault.label}</span>}{" "}
       <span>{shape === "dead" && kind !== "controller" ? `${name} ${role}` : role}</span>{" "}
       {term === undefined ? null : <span className="quiet">term {term}</span>}
     </p>
@@ -38,9 +38,9 @@ function useSides(): readonly (readonly ClusterMember[])[] {
   return useEqualView((state) => {
     const { sharded } = state;
     if (sharded !== undefined && isShardOverview(state))
-      return divideIntoSides(listMachineMembers(sharded), sharded.cuts);
+      return divideIntoSides(listMachineMembers(sharded), sharded.disconnectedLinks);
     const frame = frames.latest;
-    return frame === undefined ? [] : divideIntoSides(listReplicaMembers(frame), frame.cuts);
+    return frame === undefined ? [] : divideIntoSides(listReplicaMembers(frame), frame.disconnectedLinks);
   });
 }
 

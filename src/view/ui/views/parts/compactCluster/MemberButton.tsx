@@ -7,7 +7,7 @@ import { offerPressToLesson } from "../../cluster/stage/lessonPress.ts";
 import { type ClusterMember, describeMember } from "./clusterMembers.ts";
 import { MemberGlyph } from "./MemberGlyph.tsx";
 
-const MemberMenu = lazyComponent("The menu", () => import("./MemberMenu.tsx"), { closes: ({ onClose }) => onClose });
+const MemberMenu = lazyComponent("The menu", () => import("./MemberMenu.tsx"), { getCloser: ({ onClose }) => onClose });
 
 interface MemberButtonProps {
   readonly member: ClusterMember;
@@ -56,7 +56,7 @@ export const MemberButton = memo(function MemberButton({ member, movedFocus }: M
         <MemberMenu
           member={member}
           button={button.current}
-          isByKey={openedBy === "key"}
+          viaKeyboard={openedBy === "key"}
           onClose={() => setOpened(undefined)}
         />
       )}

@@ -22,28 +22,32 @@ function buildMenu({ id, kind }: ClusterMember, state: ViewState, frame: Frame |
   if (kind === "replica" || sharded === undefined) return buildReplicaMenu(id, state, frame);
   const machine = summarizeMachines(sharded).find((candidate) => candidate.id === id);
   // Only the shard grid can preview a machine's departure.
-  const context = { isHealable: sharded.cuts.length > 0, canLeave: false, warning: rollingRestartWarning(sharded) };
+  const context = {
+    isHealable: sharded.disconnectedLinks.length > 0,
+    canLeave: false,
+    warning: rollingRestartWarning(sharded),
+  };
   return machine === undefined ? [] : buildMachineMenu(machine, context);
 }
 
 interface MemberMenuProps {
   readonly member: ClusterMember;
   readonly button: HTMLElement;
-  readonly isByKey: boolean;
+  readonly viaKeyboard: boolean;
   readonly onClose: () => void;
 }
 
-export default function MemberMenu({ member, button, isByKey, onClose }: MemberMenuProps): ReactNode {
+export default function MemberMenu({ member, button, viaKeyboard, onClose }: MemberMenuProps): ReactNode {
   const { store, frames } = useServices();
   // Any other change that affects the entries also changes `member`.
-  useView(({ sharded, cuts }) => (sharded?.cuts ?? cuts).length);
+  useView(({ sharded, disconnectedLinks }) => (sharded?.disconnectedLinks ?? disconnectedLinks).length);
   return (
     <MenuEntryList
       name={member.kind === "controller" ? "the controller" : member.name}
       entries={buildMenu(member, store.getState(), frames.latest)}
       element={button}
       anchor={button}
-      isByKey={isByKey}
+      viaKeyboard={viaKeyboard}
       isOpen
       onClose={onClose}
     />

@@ -29,7 +29,7 @@ import { stageHues } from "../../../drawing/figures/termHues.ts";
 export interface MemberFault {
   /** A kind that the stage has no icon for is omitted. */
   readonly kind?: MachineFault["kind"];
-  readonly words: string;
+  readonly label: string;
 }
 
 export interface ClusterMember {
@@ -48,7 +48,7 @@ export interface ClusterMember {
   readonly faults: readonly MemberFault[];
 }
 
-const PAUSED: MemberFault = { kind: "paused", words: "paused" };
+const PAUSED: MemberFault = { kind: "paused", label: "paused" };
 
 function describeRole(replica: ReplicaFrame, { replicas }: Frame): string {
   const { alive, membership, status } = replica;
@@ -67,13 +67,15 @@ function describeRole(replica: ReplicaFrame, { replicas }: Frame): string {
 
 /** As on the stage, a replica has the colour of a write that others still lack, unless that would only flicker. */
 function findLeaderlessHue(
-  { peer }: ReplicaFrame,
-  { written = [], replicas, cuts, playing, config }: Frame,
+  { leaderless }: ReplicaFrame,
+  { recentWrites = [], replicas, disconnectedLinks, isPlaying, config }: Frame,
 ): number | undefined {
   const voters = filterVoters(replicas);
   const isLasting =
-    !playing || cuts.length > 0 || voters.some(({ alive, status }) => !alive || status.conditions.paused);
-  return isLasting && peer !== undefined ? findUnsettledHue(peer, written, config.cluster) : undefined;
+    !isPlaying ||
+    disconnectedLinks.length > 0 ||
+    voters.some(({ alive, status }) => !alive || status.conditions.paused);
+  return isLasting && leaderless !== undefined ? findUnsettledHue(leaderless, recentWrites, config.cluster) : undefined;
 }
 
 function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
@@ -84,9 +86,9 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   const isFollowing = controller !== undefined && status.role !== "leader" && isVotingMember(replica);
   const inSync = isFollowing ? getInSyncStatus(id, controller.assignment, config.cluster) : undefined;
   // The logs have the same short word for a replica that takes no entries.
-  const faults = listMachineFaults(replica).map(({ kind, words }) => ({
+  const faults = listMachineFaults(replica).map(({ kind, label }) => ({
     kind,
-    words: kind === "refuses" ? "stalled" : words,
+    label: kind === "refuses" ? "stalled" : label,
   }));
   return {
     id,
@@ -102,27 +104,27 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
       ? [
           ...faults,
           ...(status.conditions.lacksMetadata
-            ? [{ words: status.conditions.isStarting ? "starting" : "no writes" }]
+            ? [{ label: status.conditions.isStarting ? "starting" : "no writes" }]
             : []),
-          ...(status.takeover ? [{ words: "taking over" }] : []),
-          ...(status.indexRebuild ? [{ words: REBUILDING_LABEL }] : []),
-          ...(inSync === "not in sync" ? [{ words: inSync }] : []),
+          ...(status.takeover ? [{ label: "taking over" }] : []),
+          ...(status.indexRebuild ? [{ label: REBUILDING_LABEL }] : []),
+          ...(inSync === "not in sync" ? [{ label: inSync }] : []),
         ]
       : [],
   };
 }
 
-function describeMachineRole({ isUp, isLeaving, shards, leads }: MachineSummary): string {
+function describeMachineRole({ isUp, isLeaving, shards, ledShards }: MachineSummary): string {
   if (!isUp) return "down";
   if (isLeaving) return "leaving";
-  if (leads.length === 0) return shards.length === 0 ? "empty" : "up";
-  return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
+  if (ledShards.length === 0) return shards.length === 0 ? "empty" : "up";
+  return `leads ${ledShards.length > 1 ? `×${ledShards.length}` : ledShards.map(shardName).join()}`;
 }
 
 function summarizeMachine(machine: MachineSummary, shard: ShardFrame | undefined): ClusterMember {
-  const { id, isUp, isPaused, slowFactor, leads } = machine;
-  const slow: readonly MemberFault[] = slowFactor > 1 ? [{ kind: "slow", words: `slow ×${slowFactor}` }] : [];
-  const shape = leads.length > 0 ? "leader" : "follower";
+  const { id, isUp, isPaused, slowFactor, ledShards } = machine;
+  const slow: readonly MemberFault[] = slowFactor > 1 ? [{ kind: "slow", label: `slow ×${slowFactor}` }] : [];
+  const shape = ledShards.length > 0 ? "leader" : "follower";
   return {
     id,
     kind: "machine",
@@ -146,7 +148,7 @@ function listController(controller: ControllerFrame | undefined): readonly Clust
       name: "controller",
       shape: status === "down" || status === "noMajority" ? "dead" : "follower",
       role: status === "up" || status === "down" ? status : "",
-      faults: status === "paused" ? [PAUSED] : isVacant ? [{ words: CONDITION_LABELS[status] }] : [],
+      faults: status === "paused" ? [PAUSED] : isVacant ? [{ label: CONDITION_LABELS[status] }] : [],
     },
   ];
 }
@@ -177,7 +179,7 @@ export function describeMember({
     name,
     role,
     term === undefined ? "" : `term ${term}`,
-    ...faults.map(({ words }) => words),
+    ...faults.map(({ label }) => label),
     controllerRole ? roleLabels[controllerRole] : "",
   ]
     .filter((part) => part !== "")

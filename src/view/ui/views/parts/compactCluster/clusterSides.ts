@@ -37,7 +37,7 @@ export function divideIntoSides(members: Side, blockedLinks: readonly Disconnect
           : []),
       ];
       if (member.shape === "dead") return member;
-      return { ...member, faults: [...member.faults, ...notes.map((label) => ({ words: label }))] };
+      return { ...member, faults: [...member.faults, ...notes.map((label) => ({ label }))] };
     }),
   );
 }

@@ -5,10 +5,10 @@ import type { SearchPath } from "../../../../../model/protocol/search/indexRepor
 
 const MAX_LISTED_STEPS = 24;
 
-export function summarizePath({ layers, steps, looked, ef, found }: SearchPath): string {
+export function summarizePath({ layers, steps, scoredCount, ef, foundIds }: SearchPath): string {
   const [entry] = steps;
   const from = entry === undefined ? "" : `, starting from ${entry.id} in layer ${entry.layer}`;
-  return `Visited ${formatCount(looked)} of ${formatCount(layers[0] ?? 0)} nodes${from}, kept the best ${ef} and returned ${found.length}.`;
+  return `Visited ${formatCount(scoredCount)} of ${formatCount(layers[0] ?? 0)} nodes${from}, kept the best ${ef} and returned ${foundIds.length}.`;
 }
 
 /** The replica may have no index, may be rebuilding it, or may have fewer items than the search keeps. */

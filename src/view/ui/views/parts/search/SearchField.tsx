@@ -57,7 +57,7 @@ interface SearchFieldProps {
   readonly ref?: Ref<SearchFieldHandle>;
   readonly id?: string;
   /** A counter of focus requests. The field takes focus whenever it changes. */
-  readonly wanted?: number;
+  readonly focusRequests?: number;
   /** Shows the label of a query that has no text, such as "similar to Larch trail shoe". */
   readonly showsLabel?: boolean;
   /** Id of the element that shows query errors. If omitted, they appear below the field. */
@@ -65,7 +65,7 @@ interface SearchFieldProps {
   readonly names?: FieldNames;
 }
 
-function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }: SearchFieldProps) {
+function TextQueryField({ ref, id, focusRequests = 0, showsLabel, describedBy, names }: SearchFieldProps) {
   const services = useServices();
   const dataset = useView(selectDataset);
   const isColour = dataset === "colours";
@@ -94,10 +94,16 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
     event.preventDefault();
     // The label of a search for similar items is not a query text.
     if (isLabel) services.store.getState().chooseQuery({ ...query });
-    else type({ text, isSent: true });
+    else type({ text, isSubmitted: true });
   };
   return (
-    <form id={id} ref={useSearchFocus(wanted, type)} className="rows one-column" aria-label={form} onSubmit={submit}>
+    <form
+      id={id}
+      ref={useSearchFocus(focusRequests, type)}
+      className="rows one-column"
+      aria-label={form}
+      onSubmit={submit}
+    >
       <div className="ringed row box pad-x-3">
         <Search className="fixed" size="1em" aria-hidden="true" />
         <input
@@ -116,7 +122,7 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
           onFocus={({ target }) => (showsLabel === true ? target.select() : undefined)}
           // The next click may replace the field before the pause in typing has passed.
           onBlur={() => (typed === queryText ? undefined : void flush())}
-          onChange={({ target }) => type({ text: target.value, isSent: false })}
+          onChange={({ target }) => type({ text: target.value, isSubmitted: false })}
         />
         {isColour ? (
           <input
@@ -124,7 +130,7 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
             type="color"
             aria-label="Pick a colour"
             value={/^#[0-9a-f]{6}$/i.test(text) ? text : "#ff6347"}
-            onChange={({ target }) => type({ text: target.value, isSent: true })}
+            onChange={({ target }) => type({ text: target.value, isSubmitted: true })}
           />
         ) : null}
       </div>
@@ -139,7 +145,7 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
 export function SearchField(props: SearchFieldProps) {
   const dataset = useView(selectDataset);
   return useView(isSearchedByItem) && isImportedDataset(dataset) ? (
-    <SearchByItem data={dataset} wanted={props.wanted ?? 0} isCompact={props.names !== undefined} />
+    <SearchByItem data={dataset} focusRequests={props.focusRequests ?? 0} isCompact={props.names !== undefined} />
   ) : (
     <TextQueryField {...props} />
   );

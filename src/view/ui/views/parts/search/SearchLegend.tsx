@@ -47,14 +47,14 @@ export function MarkBox({ mark, text }: { readonly mark: SearchMark; readonly te
 }
 
 /** Marks an item whose relative rank changed, because of a different version or an approximate search. */
-export function MovedArrow({ down }: { readonly down: boolean }) {
-  const Icon = down ? ArrowDown : ArrowUp;
+export function MovedArrow({ isDown }: { readonly isDown: boolean }) {
+  const Icon = isDown ? ArrowDown : ArrowUp;
   return <Icon className="ink" size={12} strokeWidth={3} aria-hidden="true" />;
 }
 
 /** The thin arrow of an item that moved only because something above it is missing or should not be there. */
-export function ShiftedArrow({ down }: { readonly down: boolean }) {
-  const Icon = down ? ChevronDown : ChevronUp;
+export function ShiftedArrow({ isDown }: { readonly isDown: boolean }) {
+  const Icon = isDown ? ChevronDown : ChevronUp;
   return <Icon className="faint" size={10} strokeWidth={2.5} aria-hidden="true" />;
 }
 
@@ -107,14 +107,15 @@ function describeAgreement(answeringCount: number, askedCount: number): string {
 interface SearchLegendProps {
   readonly marks: readonly SearchMark[];
   readonly moves: { readonly hasMoved: boolean; readonly hasShifted: boolean };
-  readonly answering: number;
-  readonly asked: number;
+  readonly answeringCount: number;
+  readonly askedCount: number;
 }
 
 /** The meaning of the marks that are in the table of answers now, and whether they will disappear. */
-export function SearchLegend({ marks, moves, answering, asked }: SearchLegendProps) {
-  const isReembedding = useView(({ embedding }) => embedding !== undefined && embedding.left > 0);
-  if (marks.length === 0 && !moves.hasMoved) return <p className="note">{describeAgreement(answering, asked)}</p>;
+export function SearchLegend({ marks, moves, answeringCount, askedCount }: SearchLegendProps) {
+  const isReembedding = useView(({ embedding }) => embedding !== undefined && embedding.remainingItems > 0);
+  if (marks.length === 0 && !moves.hasMoved)
+    return <p className="note">{describeAgreement(answeringCount, askedCount)}</p>;
   const sentences = explainMarks(marks, isReembedding);
   return (
     <>
@@ -132,13 +133,13 @@ export function SearchLegend({ marks, moves, answering, asked }: SearchLegendPro
             className="row"
             title="Its rank relative to the others changed, because of its version or an approximate search"
           >
-            <MovedArrow down />
+            <MovedArrow isDown />
             moved in rank
           </li>
         ) : null}
         {moves.hasShifted ? (
           <li title="The item itself is correct, but a result above it is missing, unacknowledged or should not be there">
-            <ShiftedArrow down={false} />
+            <ShiftedArrow isDown={false} />
             shifted by a result above
           </li>
         ) : null}

@@ -6,10 +6,10 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 const DEBOUNCE_MS = 300;
 
-/** `isSent` is set by Enter and skips the debounce delay. */
+/** `isSubmitted` is set by Enter and skips the debounce delay. */
 interface QueryDraft {
   readonly text: string;
-  readonly isSent: boolean;
+  readonly isSubmitted: boolean;
 }
 
 /** Returns the unsubmitted text and its setter. The text is submitted on Enter, or after a pause. */
@@ -30,8 +30,8 @@ export function useDebouncedQuery() {
     if (search.pendingText !== undefined) services.store.getState().awaitEmbedding(undefined);
     // A search for similar items has no text either, but emptying the field must clear it.
     const isUnchanged = draft.text === current.text && current.itemId === undefined;
-    if (!draft.isSent && isUnchanged) return undefined;
-    const timer = setTimeout(() => void setTextQuery(services, draft.text), draft.isSent ? 0 : DEBOUNCE_MS);
+    if (!draft.isSubmitted && isUnchanged) return undefined;
+    const timer = setTimeout(() => void setTextQuery(services, draft.text), draft.isSubmitted ? 0 : DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [services, draft]);
   return [draft?.text, setTyped] as const;

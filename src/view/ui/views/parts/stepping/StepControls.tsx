@@ -16,10 +16,10 @@ function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   const services = useServices();
   const { question, step } = useEqualView(selectItemSuggestion) ?? {};
   if (step?.action.kind !== "give") return null;
-  const [first, ...more] = step.action.commands;
+  const [first, ...extraCommands] = step.action.commands;
   const perform = (): void => {
     onDone();
-    void dispatchCommand(services, first, { more, name: step.label });
+    void dispatchCommand(services, first, { extraCommands, name: step.label });
   };
   return (
     <div className="row apart">
@@ -33,7 +33,8 @@ function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
 
 /** True if a fault may cause an election, and no suggestion needs the space. */
 function offersAllSteps(state: ViewState): boolean {
-  const hasFault = state.cuts.length > 0 || state.replicas.some(({ alive, role }) => !alive || role === "candidate");
+  const hasFault =
+    state.disconnectedLinks.length > 0 || state.replicas.some(({ alive, role }) => !alive || role === "candidate");
   return hasFault && selectSupports(state, "timeOut") && selectItemSuggestion(state) === undefined;
 }
 
@@ -43,10 +44,10 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
   const subject: StepSubject = hasItem && !showsAll ? "item" : "cluster";
   const followsItem = subject === "item";
   const services = useServices();
-  const isPlaying = useView(({ playing }) => playing);
-  const isAtEnd = useView((state) => (followsItem ? hasNoNextStep(state) : state.stepped?.isAtEnd));
-  const canGoBack = useView(({ followed, virtualNow }) =>
-    followsItem ? (followed?.stepCount ?? 0) > (followed?.isAtStep ? 1 : 0) : virtualNow > 0,
+  const isPlaying = useView(({ isPlaying: playing }) => playing);
+  const isAtEnd = useView((state) => (followsItem ? hasNoNextStep(state) : state.stepOutcome?.isAtEnd));
+  const canGoBack = useView(({ followedItem, virtualNow }) =>
+    followsItem ? (followedItem?.stepCount ?? 0) > (followedItem?.isAtStep ? 1 : 0) : virtualNow > 0,
   );
   const playPause = useAction("playPause");
   const next = useRef<HTMLButtonElement>(null);

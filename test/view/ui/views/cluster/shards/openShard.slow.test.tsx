@@ -2,7 +2,7 @@
 
 import { render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { CONTROLLER, replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../../src/base/units.ts";
 import { presetNamed } from "../../../../../../src/data/databases/presets.ts";
@@ -43,8 +43,8 @@ async function waitForTime({ store }: HeadlessPage, at: number): Promise<void> {
   await vi.waitFor(() =>
     expect(store.getState()).toMatchObject({
       virtualNow: at,
-      opening: undefined,
-      sharded: { shown: expect.any(Number) },
+      loadProgress: undefined,
+      sharded: { selectedShard: expect.any(Number) },
     }),
   );
 }
@@ -67,7 +67,7 @@ it.each([
   store.getState().openView("logs");
   expect(store.getState().chosenItem).toBeUndefined();
   await vi.waitFor(() =>
-    expect(store.getState()).toMatchObject({ shard, sharded: { shown: shard }, allShards: undefined }),
+    expect(store.getState()).toMatchObject({ shard, sharded: { selectedShard: shard }, allShards: undefined }),
   );
   expect(selectShardedStory(store.getState())?.sentence).toMatch(sentence);
   await openShard({ store }, shard === 2 ? 0 : 2);
@@ -160,13 +160,13 @@ it("fills the table of values from the shard that it opens", async () => {
 
 it("shows a violation of another shard at its moment", async () => {
   const page = await open(LOSSY, 6);
-  const verdict = present(
+  const verdict = assertDefined(
     page.store.getState().verdicts.find(({ name }) => name === "AcknowledgedWritesKept"),
     "a verdict",
   );
   expect(verdict.shard).toBe(1);
   await showViolation(page, verdict);
-  await waitForTime(page, present(verdict.at, "a time"));
+  await waitForTime(page, assertDefined(verdict.at, "a time"));
 });
 
 it("cuts the events of every shard at a branch, whichever shard is shown", async () => {
@@ -197,7 +197,7 @@ it("keeps a partition when the controller is isolated from an opened shard", asy
   const page = await open({ cluster: { controller: {} }, shards, actions }, 2);
   await openShard(page, 1);
   const state = page.store.getState();
-  const entries = buildControllerMenu(present(state.controller, "a controller"), state, []).flat();
+  const entries = buildControllerMenu(assertDefined(state.controller, "a controller"), state, []).flat();
   await entries.find(({ id }) => id === "isolate")?.perform?.(page);
   await vi.waitFor(() => expect(page.store.getState().sharded?.groups).toEqual([[CONTROLLER], [5, 6]]));
 });

@@ -1,7 +1,7 @@
 // Tests how the shard grid shows and operates the controller.
 import { screen, waitFor } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { CONTROLLER, replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../../src/base/units.ts";
 import ShardGrid from "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
@@ -37,7 +37,7 @@ it("shows what the controller has decided, and keeps it on the larger side of a 
   const { user, session } = await renderPausedMachine(11);
   expect(screen.getByText("declared down: m3")).toBeVisible();
   expect(screen.getAllByText(/outside the in-sync set/)).toHaveLength(2);
-  await user.click(present(screen.getAllByTitle("Partition the network here")[0], "a handle"));
+  await user.click(assertDefined(screen.getAllByTitle("Partition the network here")[0], "a handle"));
   await waitFor(() =>
     expect(session.commands).toMatchObject([
       { groups: [expect.anything(), expect.arrayContaining([2, 3, CONTROLLER])] },

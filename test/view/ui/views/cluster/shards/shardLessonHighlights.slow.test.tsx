@@ -41,7 +41,7 @@ async function opened(name: string) {
       run.command(timed.command);
     }
     run.runUntil(until);
-    await page.emit({ ...captureShardedFrame(run), playing: false });
+    await page.emit({ ...captureShardedFrame(run), isPlaying: false });
     act(() =>
       page.store.patchState({
         scenario,

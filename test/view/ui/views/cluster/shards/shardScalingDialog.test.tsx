@@ -7,7 +7,7 @@ import { renderDialogs } from "../../../../../support/renderDialogs.tsx";
 /** Fake measurements whose throughput encodes the cluster's size. */
 const measureStores: MeasureCapacities = async (_, sizes, tell) => {
   for (const size of sizes)
-    tell({ ...size, savesPerSecond: 100 * size.machines + size.shards, searchTime: size.shards });
+    tell({ ...size, writesPerSecond: 100 * size.machines + size.shards, searchTime: size.shards });
 };
 
 it("describes the selected cluster size", async () => {

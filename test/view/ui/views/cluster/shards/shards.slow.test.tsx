@@ -2,7 +2,7 @@
 
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
 import { ItemLedger } from "../../../../../../src/model/observers/replication/itemStates.ts";
@@ -344,9 +344,9 @@ describe("a sharded cluster", () => {
     const { user, store } = await renderApp({ frame });
     await user.keyboard("/");
     await user.click(await screen.findByRole("button", { name: "Options" }));
-    const { served, answers } = frame.sharded ?? {};
+    const { searchCounts, answers } = frame.sharded ?? {};
     const right = (await screen.findByText("correct", { selector: "dt" })).parentElement;
-    expect(right).toHaveTextContent(`correct${served?.right}`);
+    expect(right).toHaveTextContent(`correct${searchCounts?.right}`);
     const [first] = answers ?? [];
     await user.click(screen.getAllByRole("button", { name: /^Client c\d, / }).at(-1) ?? document.body);
     expect(store.getState().search.sent).toMatchObject({ clientId: first?.client, at: first?.askedAt });
@@ -399,8 +399,8 @@ describe("a sharded cluster", () => {
 
   it("never reports a search as correct if no shard answered", async () => {
     const frame = captureShardedFrame(shardedRunWith());
-    const answer = present(frame.sharded?.answers.at(-1), "a search");
-    const { user, store } = await renderApp({ frame: { ...frame, playing: false }, shows: "plain" });
+    const answer = assertDefined(frame.sharded?.answers.at(-1), "a search");
+    const { user, store } = await renderApp({ frame: { ...frame, isPlaying: false }, shows: "plain" });
     await grid();
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
@@ -473,7 +473,7 @@ describe("a sharded cluster", () => {
     const { services, session } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
     const states = run.shards.map(({ state }) => state);
     const items = new ItemLedger(1).storeItems(seconds(0), states, INITIAL_HOLDINGS_CURSOR);
-    items.truth[0] = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
+    items.acknowledgedStates[0] = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
     session.storeItemsNow = items;
     act(() => services.store.getState().openView("map"));
     const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
@@ -482,9 +482,9 @@ describe("a sharded cluster", () => {
     const home = shardName(items.shards[0] ?? 0);
     const shards = within(map.getByRole("region", { name: "Shard list" }));
     expect(shards.getByRole("button", { name: new RegExp(`^${home} \\d+ items?, 1 lost`) })).toBeVisible();
-    expect(shards.getByRole("button", { name: `${items.news.payloads[0]?.name} lost` })).toBeVisible();
+    expect(shards.getByRole("button", { name: `${items.updates.payloads[0]?.name} lost` })).toBeVisible();
     const model = new MapModel(false);
-    model.take(items);
+    model.update(items);
     const scene = new MapScene(services, createMapStore());
     expect(new ShardMapRenderer(scene).noteOf(model, 0)).toBe(`was lost from ${home}`);
     scene.close();
@@ -496,20 +496,20 @@ describe("a sharded cluster", () => {
       tinyDataset,
     );
     run.runUntil(seconds(1));
-    const show = vi.spyOn(ShardMapRenderer.prototype, "show");
+    const show = vi.spyOn(ShardMapRenderer.prototype, "setState");
     onTestFinished(() => show.mockRestore());
-    const playing = { ...captureShardedFrame(run), playing: true };
+    const playing = { ...captureShardedFrame(run), isPlaying: true };
     const { user, store, emit } = await renderApp({ frame: playing, shows: "plain" });
     await grid();
     await user.keyboard("v");
     await screen.findByRole("region", { name: "Map of all shards" });
     const readShown = () => show.mock.lastCall?.[0].search?.answer.number;
-    const held = await waitFor(() => present(readShown(), "a search"));
+    const held = await waitFor(() => assertDefined(readShown(), "a search"));
     run.runUntil(seconds(2));
-    await emit({ ...captureShardedFrame(run), playing: true });
+    await emit({ ...captureShardedFrame(run), isPlaying: true });
     expect(store.getState().sharded?.answers.at(-1)?.number).toBeGreaterThan(held);
     expect(readShown()).toBe(held);
-    await emit({ ...captureShardedFrame(run), playing: false });
+    await emit({ ...captureShardedFrame(run), isPlaying: false });
     await waitFor(() => expect(readShown()).toBeGreaterThan(held));
   });
 

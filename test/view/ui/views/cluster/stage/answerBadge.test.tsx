@@ -12,7 +12,7 @@ beforeEach(mockDesktopViewport);
 
 function buildComparison(alive: boolean): SearchComparison {
   const answers = [r1, r2, r3].map((replicaId) => ({ replicaId, alive, vectorCount: 0, neighbours: [] }));
-  return { at: seconds(5), k: 3, truth: [], answers, standing: [] };
+  return { at: seconds(5), k: 3, trueNearest: [], answers, latestItems: [] };
 }
 
 const getStage = () => within(screen.getByRole("region", { name: "Stage" }));

@@ -35,7 +35,7 @@ function withController(parts: Partial<ControllerFrame> = {}): Frame {
   return {
     ...healthyTrio,
     virtualNow: NOW,
-    playing: false,
+    isPlaying: false,
     flights: [],
     config: aConfig(3, { controller: DEFAULT_CONTROLLER }),
     controller: { status: "up", assignment, down: [r3], connected: inSync, eligible: inSync, countdowns: [], ...parts },
@@ -85,7 +85,7 @@ describe("the controller on the stage", () => {
 
   it("has links that can be cut and restored", async () => {
     const { user, session } = await renderStage({
-      frame: { ...withController(), cuts: [{ from: r3, to: CONTROLLER }] },
+      frame: { ...withController(), disconnectedLinks: [{ from: r3, to: CONTROLLER }] },
     });
     await user.click(figure(/^link r3 to controller, blocked from r3/));
     await chooseMenuItem(user, "Reconnect r3 → controller");
@@ -126,12 +126,12 @@ describe("the controller's text", () => {
     ["lease", 20_000, 19_800, "r1’s lease ends in 1 s", 0.01],
     ["demotion", 10_000, 2_000, "r1 steps down in 8 s", 0.8],
   ] as const)("describes a %s timeout of %i ms after %i ms", (kind, total, now, text, filled) => {
-    const { subject, time, share } = describeCountdown(
+    const { subject, time, fraction } = describeCountdown(
       { kind, replicaId: r1, since: ZERO, endsAt: millis(total) },
       millis(now),
     );
     expect(`${subject} ${time}`).toBe(text);
-    expect(share).toBeCloseTo(filled);
+    expect(fraction).toBeCloseTo(filled);
   });
 
   it("shortens only long lists of replicas", () => {

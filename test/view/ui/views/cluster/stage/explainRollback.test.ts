@@ -1,6 +1,6 @@
 // Tests the "why?" query for acknowledged writes that will be rolled back.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../../../src/base/ids.ts";
 import { createFrameApplier } from "../../../../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../../../../src/view/store/frameCollector.ts";
@@ -14,9 +14,9 @@ import { lost } from "../../../../store/eventFixtures.ts";
 
 const parted = aFrame({
   replicas: [
-    aReplica(r1, { strip: aStrip("1111", 2), doomedCount: 2, status: leading([r2, r3]) }),
-    aReplica(r2, { strip: aStrip("112"), status: { ...leading([r1, r3]), currentTerm: term(2) } }),
-    aReplica(r3, { strip: aStrip("112") }),
+    aReplica(r1, { logCells: aStrip("1111", 2), doomedCount: 2, status: leading([r2, r3]) }),
+    aReplica(r2, { logCells: aStrip("112"), status: { ...leading([r1, r3]), currentTerm: term(2) } }),
+    aReplica(r3, { logCells: aStrip("112") }),
   ],
   stripIndices: indicesFrom(36),
 });
@@ -25,7 +25,7 @@ function shown(frame = parted) {
   const store = createViewStore();
   const collector = new FrameCollector();
   collector.add(frame);
-  createFrameApplier(store)(present(collector.take(), "a batch"));
+  createFrameApplier(store)(assertDefined(collector.take(), "a batch"));
   return store;
 }
 

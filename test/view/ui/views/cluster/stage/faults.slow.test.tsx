@@ -74,7 +74,7 @@ describe("a replica's menu", () => {
     ["partly disconnected", [r1], "Isolate", "Heal the network", "heal"],
     ["isolated", [r1, r3], "Heal the network", "Isolate", "isolate"],
   ])("can both isolate and heal a replica that is %s", async (_, peers, first, other, kind) => {
-    const { user, session } = await renderStage({ frame: { ...healthyTrio, cuts: cutFrom(...peers) } });
+    const { user, session } = await renderStage({ frame: { ...healthyTrio, disconnectedLinks: cutFrom(...peers) } });
     await user.click(figure(/^replica r2/));
     expect(await listEntries()).toEqual(["Kill", first, "Slow down", "Time out now", "Inspect", "Search here", "More"]);
     await chooseMenuItem(user, "More", other);
@@ -147,10 +147,10 @@ describe("the messages of a link", () => {
     let tries = 0;
     const problem = { field: "flight", message: "No message is under way from r1 to r2." };
     const app = await renderApp({
-      frame: { ...healthyTrio, playing: true },
+      frame: { ...healthyTrio, isPlaying: true },
       answer: () => {
         tries += 1;
-        return tries < 3 ? { taken: false, problem } : { taken: true, at: seconds(5) };
+        return tries < 3 ? { isAccepted: false, problem } : { isAccepted: true, at: seconds(5) };
       },
     });
     await choose(app, /^link r1 to r2/, "Next message r1 → r2", "Drop");
@@ -171,7 +171,7 @@ describe("the messages of a link", () => {
 
   it("cause an error if none is in flight while paused", async () => {
     const problem = { field: "flight", message: "No message is under way from r2 to r1." };
-    const app = await renderApp({ frame: healthyTrio, answer: () => ({ taken: false, problem }) });
+    const app = await renderApp({ frame: healthyTrio, answer: () => ({ isAccepted: false, problem }) });
     await choose(app, /^link r1 to r2/, "Next message r2 → r1", "Duplicate");
     expect(await screen.findByText(problem.message)).toBeVisible();
   });
@@ -180,7 +180,7 @@ describe("the messages of a link", () => {
 describe("a message on the stage", () => {
   it("pauses playback when clicked, and can be dropped from the inspector", async () => {
     const flight = aFlight(r1, r2, 0.5, { shape: "entries", entries: 1 });
-    const app = await renderApp({ frame: aFrame({ flights: [flight], playing: true, playbackRate: 0.001 }) });
+    const app = await renderApp({ frame: aFrame({ flights: [flight], isPlaying: true, playbackRate: 0.001 }) });
     await app.emit();
     const link = figure(/^link r1 to r2/);
     const middle = /M([\d.-]+) ([\d.-]+)[LQ].*?([\d.-]+) ([\d.-]+)$/.exec(
@@ -193,7 +193,7 @@ describe("a message on the stage", () => {
       { keys: "[MouseLeft]", target: link, coords: at },
     ]);
     expect(await screen.findByRole("heading", { name: /from r1 to r2$/ })).toBeVisible();
-    expect(app.session.frame.playing).toBe(false);
+    expect(app.session.frame.isPlaying).toBe(false);
     await app.user.click(screen.getByRole("button", { name: "Drop" }));
     expect(app.session.commands).toEqual([{ kind: "message", flight: flight.id, action: { kind: "drop" } }]);
   });
@@ -316,11 +316,11 @@ describe("random faults", () => {
   });
 
   it("show a badge on the stage that stops them", async () => {
-    const app = await renderApp({ frame: aFrame({ gameDay: { plan, nextAt: seconds(17), struck: 3 } }) });
+    const app = await renderApp({ frame: aFrame({ randomFaults: { plan, nextAt: seconds(17), faultCount: 3 } }) });
     const tag = figure(/^Stop random faults, 3 so far: pause a replica every 30 s$/);
     await app.user.click(tag);
     expect(app.session.commands).toEqual([{ kind: "setGameDay", plan: undefined }]);
-    await app.emit({ gameDay: undefined });
+    await app.emit({ randomFaults: undefined });
     expect(screen.queryByRole("button", { name: /random faults/ })).not.toBeInTheDocument();
   });
 });

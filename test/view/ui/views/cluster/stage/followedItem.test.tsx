@@ -25,8 +25,8 @@ function withFollowed(parts: Partial<FollowedItem>, frame = healthyTrio): Frame 
   const steps = { step: undefined, isAtStep: false, hasLaterFault: false, stepCount: 0 };
   return {
     ...frame,
-    playing: false,
-    followed: { ...item, ...steps, copies: [COPY], messages: [], operations: [], ...parts },
+    isPlaying: false,
+    followedItem: { ...item, ...steps, copies: [COPY], messages: [], operations: [], ...parts },
   };
 }
 
@@ -56,7 +56,7 @@ it("labels only the item's messages, marks a lost one, and removes the labels af
   ];
   const messages = flights
     .slice(0, 2)
-    .map(({ id, from, to }) => ({ flight: id, from, to, role: "copy", versions: [NEW] }) as const);
+    .map(({ id, from, to }) => ({ messageId: id, from, to, role: "copy", versions: [NEW] }) as const);
   const { services } = await renderStage({ frame: withFollowed({ messages }, { ...healthyTrio, flights }) });
   await waitFor(() => expect(readTexts(".message-label")).toBe("€149 × €149 dropped"));
   expect(document.querySelector("canvas")).toHaveAttribute("data-dimmed");
@@ -87,11 +87,18 @@ it.each([
 });
 
 it("marks a client whose search missed its write, whether or not the item is followed", async () => {
-  const missed = { id: "p-001", deleted: false, age: millis(40), by: r3, behind: true, outstamped: false };
+  const missedWrite = {
+    id: "p-001",
+    deleted: false,
+    age: millis(40),
+    answeredBy: r3,
+    wasReplicaBehind: true,
+    wasOutstamped: false,
+  };
   const clients = healthyTrio.clients.map((client) => ({
     ...client,
-    missed,
-    last: anOperation(r3, { what: "search", outcome: "answered" }),
+    missedWrite,
+    last: anOperation(r3, { operation: "search", outcome: "answered" }),
   }));
   const { services } = await renderStage({ frame: { ...healthyTrio, clients } });
   const client = screen.getByRole("button", { name: /^client c1.*missed its write from 40/ });

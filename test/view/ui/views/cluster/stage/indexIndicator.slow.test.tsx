@@ -1,7 +1,7 @@
 // Tests the index indicator on real runs: its states, what it withholds in a lesson, and where the page shows it.
 import { screen } from "@testing-library/react";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../../src/base/ids.ts";
 import { millis } from "../../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../../src/model/protocol/frame.ts";
@@ -39,8 +39,8 @@ async function frameAt(time: number, cluster: object, ...actions: readonly objec
 }
 
 function stateOf(frame: Frame, id: number, withheld?: Withheld) {
-  const state = describeIndexState(present(frame.replicas[id - 1], "a replica"), frame, withheld);
-  return state && { text: formatIndexState(state), kind: state.kind, share: state.share };
+  const state = describeIndexState(assertDefined(frame.replicas[id - 1], "a replica"), frame, withheld);
+  return state && { text: formatIndexState(state), kind: state.kind, fraction: state.share };
 }
 
 describe("the state of a replica's index", () => {
@@ -62,7 +62,7 @@ describe("the state of a replica's index", () => {
     const expected = {
       text: "1 write stored, searchable in 0.9 s",
       kind: "awaitingRefresh",
-      share: expect.closeTo(0.1),
+      fraction: expect.closeTo(0.1),
     };
     expect(stateOf(frame, 1)).toEqual(expected);
     expect(stateOf(await frameAt(3_100, REFRESHED, UPDATE), 1)?.kind).toBe("current");
@@ -75,10 +75,14 @@ describe("the state of a replica's index", () => {
 
   it("follows a rebuild, which stands still during a pause", async () => {
     const frame = await frameAt(5_000, INDEXED, RESTART);
-    expect(stateOf(frame, 2)).toEqual({ text: "240 stored, 120 indexed, 3.0 s left", kind: "rebuilding", share: 0.5 });
+    expect(stateOf(frame, 2)).toEqual({
+      text: "240 stored, 120 indexed, 3.0 s left",
+      kind: "rebuilding",
+      fraction: 0.5,
+    });
     expect(stateOf(frame, 2, "outcome")).toEqual({ text: "240 stored, rebuilding the index", kind: "rebuilding" });
     const paused = await frameAt(20_000, INDEXED, RESTART, { at: "5s", do: "pause", replica: "r2" });
-    expect(stateOf(paused, 2)).toMatchObject({ text: "240 stored, 120 indexed, paused", share: 0.5 });
+    expect(stateOf(paused, 2)).toMatchObject({ text: "240 stored, 120 indexed, paused", fraction: 0.5 });
   });
 
   it("does not call an empty replica searchable", async () => {

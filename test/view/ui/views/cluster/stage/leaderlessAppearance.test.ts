@@ -14,9 +14,9 @@ describe("the cell of an item", () => {
       [12, 14],
       [5, 8],
     ] as const) {
-      for (const look of LOOKS) {
+      for (const state of LOOKS) {
         for (const isDeleted of [false, true]) {
-          const { body, part } = itemCellPaths({ look, hue: 1, isDeleted, isOverwritten: false }, width, height);
+          const { body, part } = itemCellPaths({ state, hue: 1, isDeleted, isOverwritten: false }, width, height);
           const numbers = `${body}${part}`.match(/-?\d+(\.\d+)?/g) ?? [];
           expect(Math.max(...numbers.map(Number))).toBeLessThanOrEqual(Math.max(width, height));
           expect(Math.min(...numbers.map(Number))).toBeGreaterThanOrEqual(0);
@@ -26,7 +26,7 @@ describe("the cell of an item", () => {
   });
 
   it("tells a deleted and an overwritten item by their shape", () => {
-    const cell = { look: "everywhere", hue: 1, isDeleted: false, isOverwritten: false } as const;
+    const cell = { state: "everywhere", hue: 1, isDeleted: false, isOverwritten: false } as const;
     const plain = itemCellPaths(cell, 20, 24);
     expect(itemCellPaths({ ...cell, isDeleted: true }, 20, 24).body).not.toBe(plain.body);
     expect(plain.sign).toBe("");
@@ -41,8 +41,8 @@ describe("the hue of a write", () => {
 
   it("avoids hues that were in use when its coordinator joined", () => {
     // r1 and r2 stay, and the third replica is replaced again and again.
-    const elders = replicaIds(9).map((id) => (id <= 3 ? [] : [r1, r2, replicaId(id - 1)]));
-    const cluster = { ...aConfig(3).cluster, elders };
+    const existingAtJoin = replicaIds(9).map((id) => (id <= 3 ? [] : [r1, r2, replicaId(id - 1)]));
+    const cluster = { ...aConfig(3).cluster, existingAtJoin };
     expect(replicaIds(9).map((id) => coordinatorHue(id, cluster))).toEqual([1, 2, 3, 4, 5, 6, 3, 4, 3]);
   });
 

@@ -1,7 +1,7 @@
 // Tests the accessible names, glyphs, cards and legend of a leaderless cluster's stage.
 import { screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 
 import { aClient, anOperation, c2, healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import {
@@ -14,7 +14,7 @@ import {
 import { renderStage } from "../../../../../support/renderStage.tsx";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
-const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
+const inside = (element: Element, selector: string) => assertDefined(element.querySelector(selector), selector);
 const looks = (name: RegExp) =>
   [...figure(name).querySelectorAll(".stage-item")].map((cell) => cell.getAttribute("data-look"));
 const isShown = (element: Element) => element.getAttribute("display") !== "none";
@@ -41,10 +41,10 @@ describe("a leaderless replica", () => {
       [/replica r1/, /replica r3/, /replica r4/, /replica r5/].map(hue).filter((other) => other === "2"),
     ).toHaveLength(2);
     await emit({
-      written: leaderlessFive.written?.map((item) => ({ ...item, copies: 5 })),
-      replicas: leaderlessFive.replicas.map(({ peer, ...replica }) => ({
+      recentWrites: leaderlessFive.recentWrites?.map((item) => ({ ...item, replicaCount: 5 })),
+      replicas: leaderlessFive.replicas.map(({ leaderless, ...replica }) => ({
         ...replica,
-        peer: peer && { ...peer, standings: peer.standings.map(() => "everywhere") },
+        leaderless: leaderless && { ...leaderless, itemStatuses: leaderless.itemStatuses.map(() => "everywhere") },
       })),
     });
     expect(hue(/replica r2/)).toBe("settled");
@@ -77,13 +77,13 @@ describe("a leaderless replica", () => {
   });
 
   it("names the client that is waiting for it", async () => {
-    const last = anOperation(r3, { what: "search", id: "", outcome: "open", endedAt: undefined });
-    await renderStage({ frame: { ...leaderlessFive, clients: [aClient(c2, r3, { open: 1, last })] } });
+    const last = anOperation(r3, { operation: "search", id: "", outcome: "open", endedAt: undefined });
+    await renderStage({ frame: { ...leaderlessFive, clients: [aClient(c2, r3, { openRequestCount: 1, last })] } });
     expect(within(figure(/replica r3/)).getByText("serving c2")).toBeInTheDocument();
   });
 
   it("does not flicker with short-lived states at real-time speed", async () => {
-    await renderStage({ frame: { ...leaderlessFive, playing: true, playbackRate: 1 } });
+    await renderStage({ frame: { ...leaderlessFive, isPlaying: true, playbackRate: 1 } });
     expect(inside(figure(/replica r4/), ".stage-term")).toHaveTextContent("0");
     expect(inside(figure(/replica r2/), ".stage-glyph")).toHaveAttribute("data-hue", "settled");
     expect(isShown(inside(figure(/replica r2/), ".stage-item-frame"))).toBe(false);
@@ -91,7 +91,7 @@ describe("a leaderless replica", () => {
 
   it("is replaced when a leader-based run opens", async () => {
     const { emit } = await renderStage({ frame: leaderlessCrowd(3) });
-    await emit({ ...healthyTrio, runId: 2, written: undefined });
+    await emit({ ...healthyTrio, runId: 2, recentWrites: undefined });
     expect(screen.getAllByRole("button", { name: /^replica / })).toHaveLength(3);
     expect(figure(/^replica r1, leader, term/)).toBeInTheDocument();
   });
@@ -114,7 +114,7 @@ describe("the row of items", () => {
     expect(new Set(frames().map((frame) => frame.getAttribute("transform"))).size).toBe(1);
     expect(frames()).toHaveLength(3);
     await emit({
-      written: [aWrittenItem(r1, 1, 3)],
+      recentWrites: [aWrittenItem(r1, 1, 3)],
       replicas: [aLeaderlessReplica(r1, "="), aLeaderlessReplica(r2, "="), aLeaderlessReplica(r3, "=")],
     });
     expect(frames()).toHaveLength(0);
@@ -129,7 +129,7 @@ describe("the legend of a leaderless cluster", () => {
       expect(legend.getByText(name)).toBeInTheDocument();
     expect(legend.queryByText("committed")).not.toBeInTheDocument();
     await emit({
-      written: [aWrittenItem(r1, 1, 3)],
+      recentWrites: [aWrittenItem(r1, 1, 3)],
       replicas: [aLeaderlessReplica(r1, "="), aLeaderlessReplica(r2, "="), aLeaderlessReplica(r3, "=")],
     });
     expect(legend.getAllByRole("listitem").map((item) => item.textContent)).toEqual(["on every replica"]);

@@ -1,6 +1,6 @@
 // Tests where the membership lessons draw their replicas, before they join and after they leave.
 import { expect, it } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { segmentsCross, segmentsOf } from "../../../../../../src/view/layout/geometry.ts";
 import { computeFullLayout } from "../../../../../../src/view/layout/stage/fullLayout.ts";
 import { buildStageInput } from "../../../../../../src/view/layout/stage/stageInput.ts";
@@ -17,8 +17,8 @@ async function layOutStops(name: string) {
   for (const [at, { ask }] of scenario.lesson.scenes.entries()) {
     for (const step of ask ? (["asking", "answered"] as const) : (["said"] as const)) {
       const { lessonProgress, frame } = await stopAt(at, step);
-      const reserved = reserveLessonPlaces({ scenario, lessonProgress }, frame);
-      const input = { ...buildStageInput(withCurrentMembers(frame), "plain"), reserved };
+      const reservedPlaces = reserveLessonPlaces({ scenario, lessonProgress }, frame);
+      const input = { ...buildStageInput(withCurrentMembers(frame), "plain"), reservedPlaces };
       stops.push({ step, frame, layout: computeFullLayout({ width: 1040, height: 400 }, input) });
     }
   }
@@ -33,10 +33,10 @@ it.each([
 ])("keeps every replica of %s in one place, and outlines %j at the question", async (name, outlined) => {
   const places = new Map<number, readonly number[]>();
   for (const { step, layout } of await layOutStops(name)) {
-    const { replicas, outlines = [] } = layout;
+    const { replicas, announcedReplicas = [] } = layout;
     expect(findLayoutOverlaps(layout)).toEqual([]);
-    if (step === "asking") expect(outlines.map(({ replicaId }) => replicaId)).toEqual(outlined);
-    for (const { replicaId, x, y } of [...replicas, ...outlines]) {
+    if (step === "asking") expect(announcedReplicas.map(({ replicaId }) => replicaId)).toEqual(outlined);
+    for (const { replicaId, x, y } of [...replicas, ...announcedReplicas]) {
       expect([x, y]).toEqual(places.get(replicaId) ?? [x, y]);
       places.set(replicaId, [x, y]);
     }
@@ -48,20 +48,20 @@ it("outlines new replicas on the leader's side, and does not call them removed a
   const stops = await layOutStops("three-become-five");
   const {
     replicas,
-    outlines = [],
-    wall,
-  } = present(
+    announcedReplicas = [],
+    partitionBoundary,
+  } = assertDefined(
     stops.find(({ step }) => step === "asking"),
     "the question",
   ).layout;
-  const a = present(replicas[0], "r1");
-  const separated = [...replicas, ...outlines].filter((b) =>
-    wall?.lines.flatMap(segmentsOf).some((line) => segmentsCross(line, { a, b })),
+  const a = assertDefined(replicas[0], "r1");
+  const separated = [...replicas, ...announcedReplicas].filter((b) =>
+    partitionBoundary?.lines.flatMap(segmentsOf).some((line) => segmentsCross(line, { a, b })),
   );
   expect(separated.map(({ replicaId }) => replicaId)).toEqual([2, 3]);
   const labels = stops
     .at(-1)
     ?.frame.replicas.slice(3)
-    .map((replica) => describeNonVoter(replica, [])?.words);
+    .map((replica) => describeNonVoter(replica, [])?.label);
   expect(labels).toEqual(["not a member", "not a member"]);
 });

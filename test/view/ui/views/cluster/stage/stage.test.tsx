@@ -1,7 +1,7 @@
 // Tests the stage from the user's side: accessible names, appearance, menus and gestures.
 import { act, createEvent, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../../../src/base/assert.ts";
+import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { logIndex, type ReplicaId, term } from "../../../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../../../src/base/units.ts";
 import { HEALTHY } from "../../../../../../src/model/protocol/replication/step.ts";
@@ -32,7 +32,7 @@ import { Shortcuts } from "../../../../../support/Shortcuts.tsx";
 import { createSandboxScenario } from "../../../../../support/sandboxScenario.ts";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
-const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
+const inside = (element: Element, selector: string) => assertDefined(element.querySelector(selector), selector);
 
 describe("the stage", () => {
   it("draws interpolated frames as well as final ones", async () => {
@@ -53,7 +53,7 @@ describe("the stage", () => {
     const { services } = await renderStage({ frame: electionOfFive });
     const arc = () => inside(figure(/replica r5/), ".stage-countdown").getAttribute("stroke-dasharray");
     const before = arc();
-    const later = { ...electionOfFive, playing: true, virtualNow: micros(electionOfFive.virtualNow + 10_000) };
+    const later = { ...electionOfFive, isPlaying: true, virtualNow: micros(electionOfFive.virtualNow + 10_000) };
     services.frames.publish(later, false);
     expect(arc()).toBe(before);
     services.frames.publish(later, true);
@@ -63,7 +63,7 @@ describe("the stage", () => {
   it("counts the messages between key frames in a link's rate", async () => {
     const { services } = await renderStage({ frame: healthyTrio });
     const now = healthyTrio.virtualNow;
-    const playing = { ...healthyTrio, playing: true, playbackRate: 1 };
+    const playing = { ...healthyTrio, isPlaying: true, playbackRate: 1 };
     const flight = aFlight(r1, r2, 0.5, { sentAt: micros(now - 100), deliverAt: micros(now + 100) });
     services.frames.publish({ ...playing, flights: [flight] }, false);
     services.frames.publish({ ...playing, flights: [] }, true);
@@ -114,8 +114,8 @@ describe("a replica on the stage", () => {
       (inside(figure(/replica r5/), `.stage-pips .${look}`).getAttribute("d") ?? "").split("M").length - 1;
     expect([boxes("hollow"), boxes("filled")]).toEqual([4, 0]);
     const [first, ...others] = electionOfFive.replicas;
-    const last = present(others.pop(), "r5");
-    await emit({ replicas: [present(first, "r1"), ...others, { ...last, queueDepth: 27 }] });
+    const last = assertDefined(others.pop(), "r5");
+    await emit({ replicas: [assertDefined(first, "r1"), ...others, { ...last, queueDepth: 27 }] });
     expect(boxes("hollow")).toBe(11);
     expect(within(figure(/replica r5/)).getByText("missing 27")).toBeInTheDocument();
   });
@@ -131,7 +131,7 @@ describe("a replica on the stage", () => {
   it("does not flicker with momentary lag at real-time speed", async () => {
     const lagging = aReplica(r2, { lag: millis(12), lagEntries: 1, queueDepth: 1 });
     await renderStage({
-      frame: aFrame({ playing: true, playbackRate: 1, replicas: [aReplica(r1, { status: leading([r2]) }), lagging] }),
+      frame: aFrame({ isPlaying: true, playbackRate: 1, replicas: [aReplica(r1, { status: leading([r2]) }), lagging] }),
     });
     expect(within(figure(/replica r2/)).queryByText(/^lag/)).not.toBeInTheDocument();
   });
@@ -154,8 +154,8 @@ describe("a log strip", () => {
   });
 
   it("does not show snapshotted entries as missing", async () => {
-    const strip = aStrip("1111111").map((cell, at) => (at < 2 ? { ...cell, term: term(0) } : cell));
-    await renderStage({ frame: aFrame({ replicas: [aReplica(r1), aReplica(r2, { strip }), aReplica(r3)] }) });
+    const logCells = aStrip("1111111").map((cell, at) => (at < 2 ? { ...cell, term: term(0) } : cell));
+    await renderStage({ frame: aFrame({ replicas: [aReplica(r1), aReplica(r2, { logCells }), aReplica(r3)] }) });
     const cells = [...figure(/replica r2/).querySelectorAll(".stage-cell")];
     const states = cells.map((cell) => cell.getAttribute("data-state"));
     expect([...states.slice(0, 3), states.at(-1)]).toEqual(["covered", "covered", "committed", "empty"]);
@@ -178,10 +178,10 @@ describe("a log strip", () => {
   });
 
   it("has equal cells without protocol marks, and a cross for each loss at a skipped index", async () => {
-    const strip = aStrip("1111").map((cell, at) => ({ ...cell, doomed: at > 0 && at < 4 }));
+    const logCells = aStrip("1111").map((cell, at) => ({ ...cell, isDoomed: at > 0 && at < 4 }));
     const replicas = [
-      aReplica(r1, { strip, doomedCount: 7, lastLogIndex: logIndex(8) }),
-      ...[r2, r3].map((id) => aReplica(id, { strip: aStrip("122222222") })),
+      aReplica(r1, { logCells, doomedCount: 7, lastLogIndex: logIndex(8) }),
+      ...[r2, r3].map((id) => aReplica(id, { logCells: aStrip("122222222") })),
     ];
     const stripIndices = [1, 2, 3, 8, 9, 10, 11, 12, 13, 14].map(logIndex);
     await renderStage({ beside: <Shortcuts />, frame: aFrame({ replicas, stripIndices }), shows: "plain" });
@@ -207,7 +207,7 @@ describe("links and clients", () => {
       reordering: 0,
     } as const;
     const config = { ...aConfig(3), network: { ...network, overrides: [{ from: r1, to: r2, quality: slow }] } };
-    await renderStage({ frame: aFrame({ config, cuts: [{ from: r2, to: r3 }] }) });
+    await renderStage({ frame: aFrame({ config, disconnectedLinks: [{ from: r2, to: r3 }] }) });
     expect(figure(/^link r1 to r2, slow, 63 ms one way$/)).toHaveAttribute("data-style", "slow");
     expect(figure(/^link r2 to r3, blocked from r2$/)).toHaveAttribute("data-style", "cutForth");
     expect(figure(/^link r1 to r3, healthy$/)).toHaveAttribute("data-style", "healthy");
@@ -258,16 +258,16 @@ describe("links and clients", () => {
 
   it("shows a count instead of messages once they are too quick to follow", async () => {
     const flights = Array.from({ length: 8 }, () => aFlight(r1, r2, 0.5));
-    const { emit } = await renderStage({ frame: aFrame({ flights, playing: true, playbackRate: 1 }) });
+    const { emit } = await renderStage({ frame: aFrame({ flights, isPlaying: true, playbackRate: 1 }) });
     await emit();
     expect(screen.getByText(/^\d+\/s$/, { selector: ".stage-link-label" })).toBeVisible();
-    await emit({ playing: false });
+    await emit({ isPlaying: false });
     expect(screen.queryByText(/\/s$/, { selector: ".stage-link-label" })).not.toBeInTheDocument();
   });
 
   it("shows the outcome of a client's last operation", async () => {
     const asked = (outcome: "unknown" | "empty" | "acknowledged") =>
-      aFrame({ clients: [aClient(c1, r1, { open: 1, last: anOperation(r1, { outcome }) })] });
+      aFrame({ clients: [aClient(c1, r1, { openRequestCount: 1, last: anOperation(r1, { outcome }) })] });
     const { emit } = await renderStage({ frame: asked("acknowledged") });
     expect(figure(/^client c1, 1 active, put p-318: acknowledged in 26 ms$/)).toBeInTheDocument();
     await emit({ clients: asked("unknown").clients });
@@ -278,8 +278,8 @@ describe("links and clients", () => {
 
   it("shows a client's pending write even after a later search is answered", async () => {
     const openWrite = anOperation(r1, { outcome: "open", endedAt: undefined });
-    const last = anOperation(r1, { what: "search", id: "", outcome: "answered" });
-    await renderStage({ frame: aFrame({ clients: [aClient(c1, r1, { open: 1, openWrite, last })] }) });
+    const last = anOperation(r1, { operation: "search", id: "", outcome: "answered" });
+    await renderStage({ frame: aFrame({ clients: [aClient(c1, r1, { openRequestCount: 1, openWrite, last })] }) });
     expect(figure(/^client c1, 1 active, put p-318: waiting for r1$/)).toBeInTheDocument();
   });
 });
@@ -469,7 +469,7 @@ describe("a partition", () => {
 
   it("has a label with its age", async () => {
     const groups = [[r1], [r2, r3]];
-    const frame = aFrame({ groups, partitionedAt: seconds(0.8), cuts: cutsBetween(groups) });
+    const frame = aFrame({ groups, partitionedAt: seconds(0.8), disconnectedLinks: cutsBetween(groups) });
     await renderStage({ frame });
     expect(screen.getByRole("img", { name: /^partition, 4.2 s: r1 from r2 and r3$/ })).toHaveTextContent(
       /^partition, 4.2 s$/,
@@ -479,7 +479,9 @@ describe("a partition", () => {
 
   it("has no age on its tag within the first second", async () => {
     const groups = [[r1], [r2, r3]];
-    await renderStage({ frame: aFrame({ groups, partitionedAt: seconds(4.5), cuts: cutsBetween(groups) }) });
+    await renderStage({
+      frame: aFrame({ groups, partitionedAt: seconds(4.5), disconnectedLinks: cutsBetween(groups) }),
+    });
     expect(screen.getByRole("img", { name: "partition: r1 from r2 and r3" })).toHaveTextContent(/^partition$/);
   });
 });
@@ -497,10 +499,10 @@ describe("a machine fault", () => {
     ["paused", "paused", ill({ paused: true })],
     ["slow ×5", "5 times slower", ill({ slowFactor: 5 })],
     ["rejects writes", "rejects replicated writes", ill({ refusesWrites: true })],
-    ["quarantined", "quarantined: its log is corrupt", ill({}, { status: { quarantined: true } })],
-    ["unsafe sync", "its disk reports syncs too early", ill({}, { disk: { lies: true, damaged: false } })],
+    ["quarantined", "quarantined: its log is corrupt", ill({}, { status: { isQuarantined: true } })],
+    ["unsafe sync", "its disk reports syncs too early", ill({}, { disk: { isLying: true, isDamaged: false } })],
     ["slow disk", "its disk takes 20 ms longer to sync", ill({ extraDiskSync: millis(20) })],
-    ["corrupt record", "a record on its disk is corrupt", ill({}, { disk: { lies: false, damaged: true } })],
+    ["corrupt record", "a record on its disk is corrupt", ill({}, { disk: { isLying: false, isDamaged: true } })],
     ["clock 1 s behind, 20% fast", "clock 1 s behind, 20% fast", ill({ clockOffset: seconds(-1), clockDrift: 0.2 })],
   ])("appears as a badge and in the accessible name: %s", async (words, told, frame) => {
     await renderStage({ frame });
@@ -590,7 +592,7 @@ describe("another run", () => {
           aReplica(r1, {
             status: leading([], { currentTerm: term(7) }),
             lastLogIndex: logIndex(3),
-            strip: aStrip("7"),
+            logCells: aStrip("7"),
           }),
         ],
       }),

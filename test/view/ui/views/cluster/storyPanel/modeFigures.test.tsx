@@ -19,5 +19,5 @@ it.each([
     ...counts,
   };
   expect(render(<ModeFigures result={result} />).container).toHaveTextContent(new RegExp(`^${full}$`));
-  expect(render(<ModeFigures result={result} isShort />).container).toHaveTextContent(new RegExp(`^${short}$`));
+  expect(render(<ModeFigures result={result} isCompact />).container).toHaveTextContent(new RegExp(`^${short}$`));
 });

@@ -23,8 +23,8 @@ interface ProductActionsProps {
 export function ProductActions({ item, comparison, replicaId }: ProductActionsProps): ReactNode {
   const { store } = useServices();
   const hasHistory = useView((state) => !isLessonOpen(state) && selectSupports(state, "history"));
-  const { rows, strangers } = comparison ? buildSearchTable(comparison) : { rows: [], strangers: [] };
-  const cell = [...rows, ...strangers]
+  const { rows, extraRows } = comparison ? buildSearchTable(comparison) : { rows: [], extraRows: [] };
+  const cell = [...rows, ...extraRows]
     .find((row) => row.item.id === item.id)
     ?.cells.find((candidate) => candidate.replicaId === replicaId);
   const why = useEqualView(({ feed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, feed));

@@ -17,7 +17,9 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
   const openItem = (item: Item | undefined): void => store.getState().openResult(item);
   if (isImportedDataset(dataset)) {
     const choose = (id: string) => openItem(findImportedItem(dataset, id, receipts));
-    return <RowFinder data={dataset} label="Find another item" showsFirst={false} onChoose={({ id }) => choose(id)} />;
+    return (
+      <RowFinder data={dataset} label="Find another item" showsInitialRows={false} onChoose={({ id }) => choose(id)} />
+    );
   }
   return (
     <SelectField
@@ -26,7 +28,7 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
       choices={(list.items.some(({ id }) => id === product.id) ? list.items : [product, ...list.items]).map(
         ({ id, payload }) => ({ value: id, label: payload.name }),
       )}
-      row
+      isInline
       onChoose={(id) => openItem(list.items.find((item) => item.id === id) ?? product)}
       onOpen={list.refresh}
     />

@@ -23,19 +23,19 @@ function sourceLabel(source: Address): string {
 interface ProductDetailsProps {
   readonly product: Item;
   /** The version whose vector is drawn above, if the source has the item. */
-  readonly drawn: Item | undefined;
+  readonly drawnItem: Item | undefined;
 }
 
-export function ProductDetails({ product, drawn }: ProductDetailsProps): ReactNode {
+export function ProductDetails({ product, drawnItem }: ProductDetailsProps): ReactNode {
   const { store } = useServices();
   const k = useView((state) => state.config?.workload.k ?? 5);
-  const shard = useView(({ sharded }) => sharded?.shown);
-  const { choices, source, asked, replica } = usePreviewSource();
+  const shard = useView(({ sharded }) => sharded?.selectedShard);
+  const { choices, source, prediction, replica } = usePreviewSource();
   const { values } = product.embedding;
   // One extra result, because the nearest neighbour is the product itself.
-  const search = useCallback((session: ClusterSession) => session.ask("search", values, k + 1), [values, k]);
+  const search = useCallback((session: ClusterSession) => session.query("search", values, k + 1), [values, k]);
   const { answer, problem } = useRunQuery(search, { intervalMs: POLL_INTERVAL_MS });
-  const comparison = useClientComparison(answer, asked?.replicaId);
+  const comparison = useClientComparison(answer, prediction?.replicaId);
   const chooseSource = (value: string): void => {
     const next = choices.filter((choice) => String(choice) === value);
     store.getState().chooseSearchSource({
@@ -46,14 +46,14 @@ export function ProductDetails({ product, drawn }: ProductDetailsProps): ReactNo
   if (problem !== undefined) return <p className="quiet">Could not load the product: {problem}</p>;
   if (comparison === undefined) return <p className="quiet">Loading…</p>;
   const replicaAnswer = comparison.answers.find(({ replicaId }) => replicaId === replica?.replicaId);
-  const stored = drawn ?? replicaAnswer?.neighbours.find(({ id }) => id === product.id)?.item;
+  const stored = drawnItem ?? replicaAnswer?.neighbours.find(({ id }) => id === product.id)?.item;
   const options = choices.map((choice) => ({ value: String(choice), label: sourceLabel(choice) }));
   return (
     <>
       <ProductSummary
         item={stored ?? product}
-        unpriced={stored === undefined ? describeMissingPrice(replicaAnswer) : undefined}
-        standing={getProductStatus(comparison, product.id)}
+        noPriceText={stored === undefined ? describeMissingPrice(replicaAnswer) : undefined}
+        status={getProductStatus(comparison, product.id)}
       />
       <ProductActions item={stored ?? product} comparison={comparison} replicaId={replica?.replicaId} />
       {shard === undefined ? null : (
@@ -61,8 +61,8 @@ export function ProductDetails({ product, drawn }: ProductDetailsProps): ReactNo
           Shard {shardName(shard)} holds these products. A client sees the best results from all shards.
         </p>
       )}
-      <SelectField label="Preview from" value={String(source)} choices={options} row onChoose={chooseSource} />
-      <Recommendations itemId={product.id} comparison={comparison} asked={asked} replica={replica} />
+      <SelectField label="Preview from" value={String(source)} choices={options} isInline onChoose={chooseSource} />
+      <Recommendations itemId={product.id} comparison={comparison} prediction={prediction} replica={replica} />
     </>
   );
 }

@@ -18,11 +18,11 @@ const STATUS_TEXT: Readonly<Record<ProductStatus, string>> = {
 interface ProductSummaryProps {
   readonly item: Item;
   /** The text instead of a price when the asked replica did not return the product; undefined otherwise. */
-  readonly unpriced?: string | undefined;
-  readonly standing?: ProductStatus;
+  readonly noPriceText?: string | undefined;
+  readonly status?: ProductStatus;
 }
 
-export function ProductSummary({ item, unpriced, standing = "known" }: ProductSummaryProps): ReactNode {
+export function ProductSummary({ item, noPriceText, status = "known" }: ProductSummaryProps): ReactNode {
   const { payload } = item;
   return (
     <article className="product-summary rows gap-3 frame raised pad-y-3 pad-x-3" aria-label={payload.name}>
@@ -30,9 +30,9 @@ export function ProductSummary({ item, unpriced, standing = "known" }: ProductSu
       <div>
         <p className="small quiet breaks">{formatProductCategory(payload)}</p>
         <h3 className="large">{payload.name}</h3>
-        <p className="strong">{unpriced ?? (payload.kind === "row" ? "" : formatProductSubtitle(payload))}</p>
+        <p className="strong">{noPriceText ?? (payload.kind === "row" ? "" : formatProductSubtitle(payload))}</p>
       </div>
-      {standing === "known" ? null : <p className="small warning whole-row">{STATUS_TEXT[standing]}</p>}
+      {status === "known" ? null : <p className="small warning whole-row">{STATUS_TEXT[status]}</p>}
       {payload.kind === "product" ? <p className="small quiet whole-row">{payload.description}</p> : null}
       {payload.kind === "row" ? (
         <p className="whole-row breaks">

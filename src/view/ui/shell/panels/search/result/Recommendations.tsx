@@ -87,23 +87,25 @@ function MissingCard({ item, fault }: { readonly item: Item; readonly fault: key
 const STATE_ICONS = { right: Check, wrong: TriangleAlert, empty: CircleDashed, waits: Hourglass } as const;
 const stateNames = { right: "Correct", wrong: "Wrong", empty: "Empty", waits: "Must wait" } as const;
 
-interface RecommendationsProps extends Pick<PreviewSource, "asked" | "replica"> {
+interface RecommendationsProps extends Pick<PreviewSource, "prediction" | "replica"> {
   readonly itemId: string;
   /** The results of a search with the item's own vector. */
   readonly comparison: SearchComparison;
 }
 
-export function Recommendations({ itemId, comparison, asked, replica }: RecommendationsProps): ReactNode {
+export function Recommendations({ itemId, comparison, prediction, replica }: RecommendationsProps): ReactNode {
   const k = useView((state) => state.config?.workload.k ?? 5);
   const current =
     replica === undefined ? NO_RECOMMENDATIONS : buildRecommendations(comparison, replica.replicaId, itemId, k);
-  const mustWait = replica !== undefined && asked !== undefined && asked.waits !== "no";
+  const mustWait = replica !== undefined && prediction !== undefined && prediction.waits !== "no";
   const list = mustWait ? toPendingRecommendations(current) : current;
   const [sentence, reason] =
-    replica === undefined || mustWait ? [asked?.reason] : [explainRecommendations(list, replica), asked?.reason];
+    replica === undefined || mustWait
+      ? [prediction?.reason]
+      : [explainRecommendations(list, replica), prediction?.reason];
   const { state, cards } = list;
   const Icon = STATE_ICONS[state];
-  const name = state === "waits" && asked?.waits === "perhaps" ? "May have to wait" : stateNames[state];
+  const name = state === "waits" && prediction?.waits === "perhaps" ? "May have to wait" : stateNames[state];
   return (
     <section aria-labelledby="recommendations">
       <h3 id="recommendations">You might also like</h3>

@@ -4,7 +4,7 @@
  */
 
 import { formatDuration } from "../../../../../../base/formatTime.ts";
-import { between } from "../../../../../../base/units.ts";
+import { timeBetween } from "../../../../../../base/units.ts";
 import { countUnsuccessful } from "../../../../../../model/protocol/requests/requests.ts";
 import { formatCount } from "../../../../../store/format.ts";
 import { useView } from "../../../../shared/hooks/appContext.ts";
@@ -25,14 +25,14 @@ export function SearchCounters({ figures }: { readonly figures: readonly (readon
 
 /** The numbers of right, wrong and empty answers so far, with the kinds of faults. */
 export function SearchStats() {
-  const customers = useView((state) => state.customers);
+  const customers = useView((state) => state.searchQuality);
   const unansweredCount = useView(({ requests }) =>
     requests === undefined ? 0 : countUnsuccessful(requests.searches),
   );
   const now = useView((state) => state.virtualNow);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (customers === undefined) return null;
-  const { right, wrong, empty, lastRightAt, missing, outdated, ghost, skipped } = customers;
+  const { right, wrong, empty, lastCorrectAt, missing, outdated, ghost, skipped } = customers;
   const kinds = [
     missing > 0 ? `${formatCount(missing)} with a missing item` : "",
     outdated > 0 ? `${formatCount(outdated)} stale` : "",
@@ -51,9 +51,9 @@ export function SearchStats() {
       />
       {kinds.length === 0 ? null : <p className="note">Wrong: {kinds.join(", ")}.</p>}
       <p className="note">
-        {lastRightAt === undefined
+        {lastCorrectAt === undefined
           ? "No correct responses yet."
-          : `Last correct response ${formatDuration(between(lastRightAt, now))} ago.`}
+          : `Last correct response ${formatDuration(timeBetween(lastCorrectAt, now))} ago.`}
       </p>
     </section>
   );

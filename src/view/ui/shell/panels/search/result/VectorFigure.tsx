@@ -54,7 +54,7 @@ export function VectorFigure({ query, rows }: VectorFigureProps): ReactNode {
           </p>
           <Bars bars={queryBars} baseline={layout.baseline} />
         </li>
-        {rows.map(({ role, name, flag, vector, place }, index) => (
+        {rows.map(({ role, name, flag, vector, rankText }, index) => (
           <li key={role} className="column line-above" data-vector={role}>
             <p className="line apart">
               <span className="breaks">
@@ -66,7 +66,7 @@ export function VectorFigure({ query, rows }: VectorFigureProps): ReactNode {
               <span className="unbroken">
                 <span className="only-read">similarity </span>
                 <b className="bold">{formatSimilarity(vector.score)}</b>
-                {place && `, ${place}`}
+                {rankText && `, ${rankText}`}
               </span>
             </p>
             <Bars bars={otherBars[index] ?? []} baseline={layout.baseline} queryBars={queryBars} />

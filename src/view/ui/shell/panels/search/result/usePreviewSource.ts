@@ -14,7 +14,7 @@ export interface PreviewSource {
   readonly choices: readonly Address[];
   readonly source: Address | undefined;
   /** Set if the source is a client. */
-  readonly asked: ReadPrediction | undefined;
+  readonly prediction: ReadPrediction | undefined;
   readonly replica: ReplicaSummary | undefined;
 }
 
@@ -29,7 +29,7 @@ export function usePreviewSource(): PreviewSource {
   return {
     choices,
     source,
-    asked: prediction,
+    prediction,
     replica: replicas.find((candidate) => candidate.replicaId === replicaId),
   };
 }
@@ -39,9 +39,11 @@ export function useClientComparison(
   comparison: SearchComparison | undefined,
   replicaId: ReplicaId | undefined,
 ): SearchComparison | undefined {
-  const { config, replicas, cuts } = useView(useShallow(({ config, replicas, cuts }) => ({ config, replicas, cuts })));
+  const { config, replicas, disconnectedLinks } = useView(
+    useShallow(({ config, replicas, disconnectedLinks }) => ({ config, replicas, disconnectedLinks })),
+  );
   if (comparison === undefined || config === undefined || replicaId === undefined) return comparison;
-  const returnedAnswer = getAnswerViaReplica(comparison, { config, replicas, cuts }, replicaId);
+  const returnedAnswer = getAnswerViaReplica(comparison, { config, replicas, disconnectedLinks }, replicaId);
   const answers = comparison.answers.map((answer) =>
     answer.replicaId === replicaId && returnedAnswer ? { ...returnedAnswer, replicaId } : answer,
   );

@@ -4,7 +4,7 @@ import { compareVersions, type Item, type Version } from "../../../../../../mode
 import type { ResultVectors } from "../../../../../../model/protocol/search/resultVectors.ts";
 import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
 import type { PreviewContext } from "../../../../../narration/search/previewStories.ts";
-import type { Listing } from "../../../../../narration/search/resultExplanation.ts";
+import type { ResultPosition } from "../../../../../narration/search/resultExplanation.ts";
 import { selectSentSearch } from "../../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../../store/shards/shardSelection.ts";
 import { selectSentQuery, selectShardPreview } from "../../../../../store/shards/shownSearch.ts";
@@ -16,7 +16,7 @@ import { useSearchPreview } from "../../../../shared/hooks/useSearchPreview.ts";
 export const POLL_INTERVAL_MS = 500;
 
 export interface ListedVectors {
-  readonly listing: Listing;
+  readonly listing: ResultPosition;
   readonly vectors: ResultVectors;
 }
 
@@ -28,7 +28,7 @@ function findResult<Found extends Result>(item: Item, results: readonly Found[])
   return versions.find(({ version }) => version && compareVersions(version, item.version) === 0) ?? versions[0];
 }
 
-function findInPreview(source: Listing["source"], item: Item, results: readonly Item[]): Listing {
+function findInPreview(source: ResultPosition["source"], item: Item, results: readonly Item[]): ResultPosition {
   const listedItem = findResult(item, results);
   return {
     source,
@@ -41,14 +41,14 @@ function findInPreview(source: Listing["source"], item: Item, results: readonly 
 function findInSent(
   item: Item,
   results: readonly (Result & { readonly score: number; readonly fault?: string | undefined })[],
-): Listing {
+): ResultPosition {
   const hit = findResult(item, results);
   const rank = hit && results.indexOf(hit) + 1;
   const wasCorrect = hit?.fault === undefined || hit.fault === "unconfirmed";
   return { source: "sent", item, rank, wasCorrect, score: hit?.score, resultCount: results.length };
 }
 
-function selectShardListing(state: ViewState, item: Item): Listing | undefined {
+function selectShardListing(state: ViewState, item: Item): ResultPosition | undefined {
   const sentQuery = selectSentQuery(state);
   if (sentQuery !== undefined) {
     const { answer } = sentQuery;
@@ -59,7 +59,7 @@ function selectShardListing(state: ViewState, item: Item): Listing | undefined {
   return preview && findInPreview(preview.outcome === "none" ? "unanswered" : "merged", item, preview.items.returned);
 }
 
-function selectListing(state: ViewState, item: Item, preview: PreviewContext | undefined): Listing | undefined {
+function selectListing(state: ViewState, item: Item, preview: PreviewContext | undefined): ResultPosition | undefined {
   if (isShardOverview(state)) return selectShardListing(state, item);
   const sentSearch = selectSentSearch(state);
   if (sentSearch !== undefined) {
@@ -84,7 +84,7 @@ export function useResultVectors(item: Item | undefined): RunQueryResult<ListedV
       if (query === undefined || listing === undefined) return undefined;
       return {
         listing,
-        vectors: await session.ask("resultVectors", { query, item: listing.item, score: listing.score }),
+        vectors: await session.query("resultVectors", { query, item: listing.item, score: listing.score }),
       };
     },
     [query, listing],
