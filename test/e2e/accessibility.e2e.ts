@@ -31,7 +31,7 @@ test("a translated page keeps updating its story and keeps the focus there", { t
   await expect(clock(page)).toHaveText("«7.000 s»");
   await expect(sentence).toHaveText(/^«r[23] is the new leader/);
   await expect(step).toHaveText(/^«Restart r1»/);
-  await expect(page.locator(".only-read[aria-live]")).toHaveText(/r[23] is the new leader.*\?/);
+  await expect(page.locator(".sr-only[aria-live]")).toHaveText(/r[23] is the new leader.*\?/);
   await page.keyboard.press("c");
   await expect(page.getByRole("dialog").getByRole("button", { name: /^«Sharded cluster»/ })).toBeFocused();
   await page.keyboard.press("1");

@@ -33,7 +33,7 @@ async function presentNineReplicas(page: Page, mode = "quorum"): Promise<void> {
 function listSmallText(minSize: number): readonly string[] {
   return [...document.querySelectorAll(".app *")].flatMap((element) => {
     const hasText = [...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== "");
-    if (!hasText || !element.checkVisibility({ visibilityProperty: true }) || element.closest(".only-read")) return [];
+    if (!hasText || !element.checkVisibility({ visibilityProperty: true }) || element.closest(".sr-only")) return [];
     let scale = 1;
     for (let one: Element | null = element; one !== null; one = one.parentElement) {
       const style = getComputedStyle(one);

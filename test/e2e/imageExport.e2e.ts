@@ -155,7 +155,7 @@ test("the Share dialog has room for its commands, and shows why an export failed
   await dialog.getByRole("button", { name: "Image (PNG)" }).click();
   await expect(dialog.getByText("The file was not saved. The browser could not create the image.")).toBeInViewport();
   const overflows = await dialog
-    .locator(".columns > *")
+    .locator(".auto-columns > *")
     .evaluateAll((columns) => columns.map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
   expect(overflows).toEqual([0, 0]);
 });

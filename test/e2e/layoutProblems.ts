@@ -65,7 +65,7 @@ export function findLayoutProblems(page: Page, parts = PARTS, chips = CHIPS): Pr
     const isShown = (element: Element) =>
       element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
       !hasFallenAway(element) &&
-      element.closest(".only-read, [aria-hidden=true] > .only-read") === null;
+      element.closest(".sr-only, [aria-hidden=true] > .sr-only") === null;
     const isForReadersOnly = (element: Element) => {
       for (let one: Element | null = element; one !== null; one = one.parentElement) {
         const style = getComputedStyle(one);
@@ -147,7 +147,7 @@ export function findLayoutProblems(page: Page, parts = PARTS, chips = CHIPS): Pr
       range.selectNodeContents(node);
       const box = element instanceof SVGElement ? element.getBoundingClientRect() : range.getBoundingClientRect();
       if (box.width < 1) continue;
-      if (box.top >= (element.closest(".if-space")?.getBoundingClientRect().bottom ?? Infinity) - TOLERANCE_PX)
+      if (box.top >= (element.closest(".show-if-fits")?.getBoundingClientRect().bottom ?? Infinity) - TOLERANCE_PX)
         continue;
       const by = hidden(element, box);
       if (by !== undefined) faults.push(`cut by ${by}: ${nameOf(element)}`);

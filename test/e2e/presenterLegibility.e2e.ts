@@ -15,7 +15,7 @@ const LIMITS = {
   minFontPx: 24,
   /** The part of the window's height that the picture keeps. */
   minPictureShare: 0.6,
-  text: ".present-premise, .present-title, .votes-label, .votes-count, .votes-mistake, .class-session-moves-row > *, .points > li, .what-if-question",
+  text: ".present-premise, .present-title, .votes-label, .votes-count, .votes-mistake, .class-session-moves-row > *, .bullet-list > li, .what-if-question",
 };
 
 const panel = (page: Page): Locator => page.getByRole("region", { name: "Presentation" });

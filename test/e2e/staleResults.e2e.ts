@@ -101,7 +101,7 @@ test("a stale replica still recommends a deleted product", { tag: "@long" }, asy
   const shelf = shop.getByRole("list", { name: "You might also like" });
   await expect(shop.getByText(/^Correct\. r1 recommends the correct items\.$/)).toBeVisible();
   await expect(shop.getByText("correct", { exact: true })).toBeVisible();
-  const first = (await shelf.getByRole("button").first().locator(".breaks").first().innerText()).trim();
+  const first = (await shelf.getByRole("button").first().locator(".wrap-anywhere").first().innerText()).trim();
 
   await chooseReplicaAction(page, replica(page, "r2"), "Isolate");
   const panel = await openPanel(page, "Write");

@@ -350,7 +350,9 @@ test("nine machines are clickable at every size, and their badges do not overlap
   await page.keyboard.press("Space");
   for (const [width, height] of WINDOWS) {
     await page.setViewportSize({ width, height });
-    await expect.poll(() => findLayoutProblems(page, ".shards-trouble > .flagged"), `${width}x${height}`).toEqual([]);
+    await expect
+      .poll(() => findLayoutProblems(page, ".shards-trouble > .stale-value"), `${width}x${height}`)
+      .toEqual([]);
   }
   const tag = page.getByTitle("down", { exact: true }).first();
   await page.setViewportSize({ width: 1_920, height: 1_080 });
@@ -421,7 +423,7 @@ test("the layout checker detects each kind of problem", async ({ page }) => {
     <button style="position: absolute; top: 600px; left: 0">Below</button>
     <div style="position: absolute; top: 595px; left: 0; width: 50px; height: 12px">Above</div>
     <div class="card" style="position: absolute; top: 700px; width: 20px"><button>Wide</button></div>`);
-  expect(await findLayoutProblems(page, ".part", ".chip")).toEqual([
+  expect(await findLayoutProblems(page, ".divided", ".chip")).toEqual([
     'cut by frame: frame "a sentence that is much too long"',
     'cut by the window: BUTTON "Away"',
     'out of reach, by the window: BUTTON "Away"',

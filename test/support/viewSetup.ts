@@ -14,4 +14,4 @@ afterEach(() => {
 });
 
 // Ignore the live region in text queries, because it duplicates the narration at unpredictable times.
-configure({ asyncUtilTimeout: WAIT_TIMEOUT_MS, defaultIgnore: "script, style, .only-read[aria-live]" });
+configure({ asyncUtilTimeout: WAIT_TIMEOUT_MS, defaultIgnore: "script, style, .sr-only[aria-live]" });

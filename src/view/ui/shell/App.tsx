@@ -75,7 +75,7 @@ const StepText = lazyComponent<{ readonly children: ReactNode }>(
   { isQuiet: true, fallback: <StoryPanel /> },
 );
 const ShardGrid = lazyComponent("The shard overview", () => import("../views/cluster/shards/ShardGrid.tsx"), {
-  fallback: <p className="start rows gap-3">Loading the shards…</p>,
+  fallback: <p className="start stack gap-3">Loading the shards…</p>,
 });
 const ShardText = lazyComponent(
   "The story",
@@ -246,7 +246,7 @@ function Page({ services }: { readonly services: AppServices }) {
         {isDrillRun && !isPresented ? <DrillRunCard /> : null}
         <main className="app-stage" data-picture={view}>
           {/* In a small viewport a lesson hides the toolbar, which holds the page's heading. */}
-          {textLayout === "lesson" && !isLarge ? <h1 className="only-read">Replicascope</h1> : null}
+          {textLayout === "lesson" && !isLarge ? <h1 className="sr-only">Replicascope</h1> : null}
           {/* Standalone views fill the stage, without narration or counters. */}
           {isStandaloneView(view) || textLayout === "none" ? null : (
             <>

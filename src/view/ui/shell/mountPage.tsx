@@ -26,7 +26,7 @@ interface StartupFailure {
 /** The reason why the page could not start, and a button to try again. */
 function StartupError({ reason, isTimeout }: StartupFailure) {
   return (
-    <main className="start rows gap-3 pad-x-4">
+    <main className="start stack gap-3 pad-x-4">
       <h1 className="large">{isTimeout ? "Starting took too long" : "The cluster could not be started"}</h1>
       {isTimeout ? (
         <p>The simulation did not respond in time. Your computer may be busy, or your connection may be slow.</p>

@@ -122,7 +122,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   // The client's accessible name already has the same information.
   const ariaHidden = { "aria-hidden": "true" };
   const name = appendHtml(element, "span", "bold", ariaHidden);
-  const openRequests = appendHtml(element, "span", "quiet small", ariaHidden);
+  const openRequests = appendHtml(element, "span", "muted small", ariaHidden);
   const caption = appendHtml(element, "span", "stage-client-words small", ariaHidden);
   const prefix = appendHtml(caption, "span", "faint");
   const outcome = appendHtml(caption, "span", "");

@@ -12,7 +12,7 @@ const LABELS: Readonly<Record<InSyncLabel["wording"], string>> = {
 
 export function createInSyncFigure(drawing: Element, labels: Element) {
   const areas = appendSvg(drawing, "g");
-  const names = appendHtml(labels, "div", "strong quiet");
+  const names = appendHtml(labels, "div", "strong muted");
   const draw = (outline: InSyncOutline | undefined) => {
     areas.replaceChildren();
     names.replaceChildren();

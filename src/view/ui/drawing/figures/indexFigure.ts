@@ -9,7 +9,7 @@ import "./indexFigure.css";
 const HATCHING_PATH = repeatPath((x) => `M${x} 8l8-8`, 6, -1, 60);
 
 export function createIndexFigure(parent: Element) {
-  const element = appendHtml(parent, "span", "index-figure digits");
+  const element = appendHtml(parent, "span", "index-figure tabular-nums");
   const fill = appendHtml(appendHtml(element, "span", "index-bar"), "span", "index-fill");
   appendSvg(appendSvg(fill, "svg", "", { width: 352, height: 8, "aria-hidden": "true" }), "path", "", {
     d: HATCHING_PATH,

@@ -61,8 +61,8 @@ export function detailedLeaderlessCardText(
       { text: isFull || isDown ? name : "", className: "stage-name" },
       ...(isFull ? [] : [lag]),
       showsHints
-        ? { text: formatCount(hints.count), className: "strong quiet small", icons: envelope(hue) }
-        : { text: isTerse && !isDown ? "" : staleCount > 0 ? model.state : stateText, className: "quiet small" },
+        ? { text: formatCount(hints.count), className: "strong muted small", icons: envelope(hue) }
+        : { text: isTerse && !isDown ? "" : staleCount > 0 ? model.state : stateText, className: "muted small" },
       buildStaleSpan(staleCount),
     ],
     note: hasNote ? [...hintSpans, { text: note, className: "faint" }] : [],

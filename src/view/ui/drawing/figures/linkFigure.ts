@@ -65,7 +65,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     bars: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
     arrow: appendSvg(element, "path", "faint", { "stroke-width": 2 }),
   };
-  const label = appendHtml(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...attributes });
+  const label = appendHtml(labels, "span", "stage-label stage-link-label muted strong", { hidden: "", ...attributes });
   const [fromName, toName] = [shownName(from), shownName(to)];
   let layout: LinkLayout | undefined;
   let distance = "";

@@ -43,7 +43,7 @@ export function createLogFigure(parent: Element) {
   const element = appendSvg(parent, "g", "stage-strip");
   const row = appendSvg(element, "g");
   const marks = {
-    fold: appendSvg(element, "path", "quiet"),
+    fold: appendSvg(element, "path", "muted"),
     rule: appendSvg(element, "path", "lost", { "stroke-width": 3 }),
     commit: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
     applied: appendSvg(element, "path", "filled"),

@@ -176,10 +176,10 @@ function buildDetailedTitle(model: ReplicaViewModel, facts: DetailedCardOptions)
     { text: "", icons: voterTallies.length === 0 ? undefined : buildQuorumIcons(voterTallies, isTerse ? 52 : 84, 20) },
     {
       text: nonVoter?.label ?? (showsLag && shape === "follower" ? "" : titleState(model, facts)),
-      className: "quiet small",
+      className: "muted small",
     },
     { text: showsLag ? lag : "", className: "stage-badge" },
-    { text: showsLag && queueDepth > 0 ? queue : "", className: "quiet strong small" },
+    { text: showsLag && queueDepth > 0 ? queue : "", className: "muted strong small" },
   ];
 }
 
@@ -227,7 +227,7 @@ function rowOf(model: ReplicaViewModel, lag: string, queueDepth: number): readon
     return [
       badge,
       { text: `${waitsForDeadLeader ? "missing" : "queue"} ${formatCount(queueDepth)}`, className: "strong" },
-      { text: "", className: "quiet", icons: buildQueueBlocks(queueDepth, waitsForDeadLeader, SMALL_TEXT_SIZE) },
+      { text: "", className: "muted", icons: buildQueueBlocks(queueDepth, waitsForDeadLeader, SMALL_TEXT_SIZE) },
     ];
   if (unappliedText !== "") return [badge, { text: unappliedText, className: "faint" }];
   return [badge, { text: model.shape === "follower" && lag === "" ? "up to date" : "", className: "faint" }];

@@ -14,10 +14,10 @@ interface VersionIconProps {
 export function VersionIcon({ payload, hues }: VersionIconProps) {
   const isDrawn = findProductImage(payload) !== undefined;
   return (
-    <span className="text-mark fixed relative" aria-hidden="true">
+    <span className="text-mark flex-none relative" aria-hidden="true">
       {hues.length === 0 ? <ProductImage payload={payload} /> : null}
       {hues.map((hue) => (
-        <span key={hue} className="cover round" data-hue={hue}>
+        <span key={hue} className="fill-parent rounded" data-hue={hue}>
           {isDrawn ? <ProductImage payload={payload} /> : null}
         </span>
       ))}

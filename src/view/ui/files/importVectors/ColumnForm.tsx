@@ -86,7 +86,7 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
   const moreSuffix = columns.length > MAX_LISTED_COLUMNS ? `, and ${columns.length - MAX_LISTED_COLUMNS} more` : "";
   const problemListsColumns = columns.every((column) => problem?.includes(column));
   return (
-    <form className="rows gap-3" onSubmit={submit}>
+    <form className="stack gap-3" onSubmit={submit}>
       {problem === undefined ? null : <FieldError>{replaceCliOptions(problem)}</FieldError>}
       {problemListsColumns ? null : (
         <p className="note">
@@ -129,7 +129,7 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
         <SelectField label="Delimiter" value={separator} choices={SEPARATORS} onChoose={setSeparator} />
       ) : null}
       {isText ? <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} /> : null}
-      <div className="line wrap last">
+      <div className="flex wrap push-right">
         <Button onClick={onBack}>{backLabel}</Button>
         <Button type="submit" kind="main">
           Apply

@@ -59,8 +59,8 @@ function SampleOffer({ file, fileImport }: { readonly file: TextFile; readonly f
   const samples = stride > 1 ? smaller : choices.sample ? [undefined] : [];
   if (samples.length === 0) return null;
   return (
-    <div className="line wrap">
-      {stride > 1 ? <p className="note wide">The model may need minutes for {formatCount(rows)} texts.</p> : null}
+    <div className="flex wrap">
+      {stride > 1 ? <p className="note full-width">The model may need minutes for {formatCount(rows)} texts.</p> : null}
       {(fileImport.hasFile ? samples : []).map((sample) => (
         <Button key={describeSample(sample)} onClick={() => rereadFile({ ...choices, sample })}>
           {describeSample(sample)}
@@ -77,7 +77,7 @@ export function TextEmbedderFields({
 }: FieldsProps & { readonly file: TextFile }): ReactNode {
   const { usesModel, setUsesModel } = fileImport;
   return (
-    <div className="rows">
+    <div className="stack">
       <div className="row wrap gap-3">
         <span aria-hidden="true">Search by</span>
         <SegmentedControl
@@ -87,7 +87,7 @@ export function TextEmbedderFields({
           onChoose={(name) => setUsesModel(name === "minilm")}
         />
       </div>
-      <p className="note breaks" aria-live="polite">
+      <p className="note wrap-anywhere" aria-live="polite">
         {usesModel ? "" : "The lexical embedder needs no download, but it matches words, not meaning. "}
         <ModelNote isRequired={usesModel} failure={failure} />
       </p>
@@ -125,14 +125,14 @@ export function QueryEmbedderFields({ table, recognition, fileImport, failure }:
     );
   const canCheck = recognition === undefined && table.texts.some(hasWords);
   return (
-    <div className="rows">
+    <div className="stack">
       <p id="recognition">
         {recognition === undefined
           ? `You can search by item, and also by text if ${MODEL} made these vectors.`
           : describeRecognition(recognition)}
       </p>
       {canCheck ? (
-        <Button className="at-start" onClick={() => fileImport.recognize(table)}>
+        <Button className="self-start" onClick={() => fileImport.recognize(table)}>
           Check with the model
         </Button>
       ) : (
@@ -142,7 +142,7 @@ export function QueryEmbedderFields({ table, recognition, fileImport, failure }:
           onChange={fileImport.setUsesModel}
         />
       )}
-      <p className="note breaks">
+      <p className="note wrap-anywhere">
         <ModelNote isRequired failure={failure} />
       </p>
     </div>

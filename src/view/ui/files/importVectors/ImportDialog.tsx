@@ -52,7 +52,7 @@ function AddressForm({ onAddress }: { readonly onAddress: (address: string) => v
     if (url !== "") onAddress(url);
   };
   return (
-    <form className="line ends" onSubmit={submit}>
+    <form className="flex items-end" onSubmit={submit}>
       <InputField
         label="Or load a file from this site"
         spellCheck={false}
@@ -81,7 +81,7 @@ function ChooseFileStep({ fileImport, phase: { problem, remedies = [] } }: Choos
     <>
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
       {remedies.length === 0 ? null : (
-        <div className="line wrap last">
+        <div className="flex wrap push-right">
           {remedies.map(({ label, choices }) => (
             <Button key={label} onClick={() => fileImport.rereadFile(choices)}>
               {label}

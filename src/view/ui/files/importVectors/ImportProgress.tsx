@@ -18,17 +18,17 @@ export function ImportProgress({ task, onCancel }: ImportProgressProps): ReactNo
   const cancel = useRef<HTMLButtonElement>(null);
   useEffect(() => cancel.current?.focus(), []);
   return (
-    <div className="rows gap-3">
+    <div className="stack gap-3">
       {/* Screen readers announce only the task, not each step of its progress. */}
       <p role="status">
         {verb} {name}…
       </p>
-      <progress className="wide" max={1} value={fraction} aria-label={`Progress ${verb.toLowerCase()} ${name}`} />
-      <p className="digits">
+      <progress className="full-width" max={1} value={fraction} aria-label={`Progress ${verb.toLowerCase()} ${name}`} />
+      <p className="tabular-nums">
         {fraction === undefined ? "\u00a0" : `${Math.floor(fraction * 100)}%`}
         {secondsLeft === undefined ? "" : `, about ${formatTimeLeft(secondsLeft)} left`}
       </p>
-      <Button className="at-start" ref={cancel} onClick={onCancel}>
+      <Button className="self-start" ref={cancel} onClick={onCancel}>
         Cancel
       </Button>
     </div>

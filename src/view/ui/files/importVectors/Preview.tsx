@@ -63,11 +63,11 @@ function FileSummary({ rows, dimension, norms, isSearchableByText, replicas, ind
     ],
   ];
   return (
-    <dl className="rows gap-0">
+    <dl className="stack gap-0">
       {facts.map(([name, value]) => (
-        <div key={name} className="gap-1 line wrap apart line-below pad-y-1">
-          <dt className="quiet">{name}</dt>
-          <dd className="digits">{value}</dd>
+        <div key={name} className="gap-1 flex wrap justify-between border-below pad-y-1">
+          <dt className="muted">{name}</dt>
+          <dd className="tabular-nums">{value}</dd>
         </div>
       ))}
     </dl>
@@ -86,9 +86,9 @@ function FirstRows({ parsedFile }: { readonly parsedFile: ParsedFile }) {
   const { ids, texts } = "table" in parsedFile ? parsedFile.table : parsedFile.textFile;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
-    <section className="scrolls fixed" aria-label="First rows" tabIndex={0}>
-      <table className="facts wide">
-        <caption className="only-read">First rows</caption>
+    <section className="overflow-auto flex-none" aria-label="First rows" tabIndex={0}>
+      <table className="data-table full-width">
+        <caption className="sr-only">First rows</caption>
         <thead>
           <tr>
             <th scope="col">Id</th>
@@ -99,7 +99,7 @@ function FirstRows({ parsedFile }: { readonly parsedFile: ParsedFile }) {
         <tbody>
           {ids.slice(0, "table" in parsedFile ? PREVIEW_ROWS : PREVIEW_TEXTS).map((id, row) => (
             <tr key={id}>
-              <th scope="row" className="mono plain unbroken">
+              <th scope="row" className="mono regular nowrap">
                 {id}
               </th>
               <td>
@@ -110,7 +110,7 @@ function FirstRows({ parsedFile }: { readonly parsedFile: ParsedFile }) {
                 )}
               </td>
               {"table" in parsedFile ? (
-                <td className="digits">{formatVectorStart(parsedFile.table, parsedFile.norms[row] ?? 1, row)}</td>
+                <td className="tabular-nums">{formatVectorStart(parsedFile.table, parsedFile.norms[row] ?? 1, row)}</td>
               ) : null}
             </tr>
           ))}
@@ -178,7 +178,7 @@ export function Preview({
   }
   return (
     <>
-      <p className="strong breaks">
+      <p className="strong wrap-anywhere">
         {file}, {formatFileSize(bytes)}
       </p>
       <FileSummary
@@ -192,7 +192,7 @@ export function Preview({
       {columnSummary === undefined ? null : <p>{columnSummary}</p>}
       {hasVectors && parsedFile.doubt !== undefined ? <p className="strong">{parsedFile.doubt.message}</p> : null}
       {notes.length === 0 ? null : (
-        <ul className="pad-x-4 rows gap-1" aria-label="Assumptions and skipped data">
+        <ul className="pad-x-4 stack gap-1" aria-label="Assumptions and skipped data">
           {notes.map((note) => (
             <li key={note}>{note}</li>
           ))}
@@ -224,7 +224,7 @@ export function Preview({
       )}
       {problem === undefined ? null : <FieldError id="import-problem">{problem}</FieldError>}
       <p className="note">{storageNote}</p>
-      <div className="line wrap last">
+      <div className="flex wrap push-right">
         {fileImport.hasFile ? <Button onClick={() => setShowsColumns(true)}>Choose columns…</Button> : null}
         <Button onClick={fileImport.changeFile}>Change file</Button>
         <Button

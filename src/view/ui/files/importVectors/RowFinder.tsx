@@ -54,8 +54,8 @@ export function RowFinder({ data, label, showsInitialRows, focusRequests = 0, on
     if (likeliest !== undefined) choose(likeliest, true);
   };
   return (
-    <div ref={holder} role="search" className="rows gap-1 one-column" onKeyDown={moveInRows}>
-      <label className="small quiet" htmlFor={id}>
+    <div ref={holder} role="search" className="stack gap-1 one-column" onKeyDown={moveInRows}>
+      <label className="small muted" htmlFor={id}>
         {label}
       </label>
       <input
@@ -89,16 +89,16 @@ function Suggestions({ matches, onChoose }: SuggestionsProps) {
   const { rows, hasMore } = matches;
   return (
     <>
-      <ul className="rows gap-0 one-column" aria-label="Matching items">
+      <ul className="stack gap-0 one-column" aria-label="Matching items">
         {rows.map((row) => (
           <li key={row.id}>
             <button
               type="button"
-              className="row-finder-row column wide round pad-y-1 pad-x-2"
+              className="row-finder-row column full-width rounded pad-y-1 pad-x-2"
               onClick={({ detail }) => onChoose(row, detail === 0)}
             >
-              <span className="one-line small mono">{row.id}</span>
-              <span className="one-line quiet">{joinLines(row.drafts[0]?.text ?? "")}</span>
+              <span className="truncate small mono">{row.id}</span>
+              <span className="truncate muted">{joinLines(row.drafts[0]?.text ?? "")}</span>
             </button>
           </li>
         ))}

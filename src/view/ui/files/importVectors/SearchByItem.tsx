@@ -25,7 +25,7 @@ export default function SearchByItem({ data, focusRequests, isCompact }: SearchB
       services.store.getState().chooseQuery(createVectorQuery({ id, payload: draft.payload, values: draft.embedding }));
   };
   return (
-    <div className="rows">
+    <div className="stack">
       <RowFinder
         data={data}
         label="Search by item"

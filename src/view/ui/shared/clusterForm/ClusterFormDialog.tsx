@@ -71,9 +71,9 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
   };
   return (
     <DialogFrame title={title} description={description} onClose={onClose} wide>
-      <form className="cluster-form rows one-column" onSubmit={submit} noValidate>
+      <form className="cluster-form stack one-column" onSubmit={submit} noValidate>
         <SystemFields draft={draft} problem={problems.system} onChange={setDraft} />
-        <div className="rows one-column gap-1">
+        <div className="stack one-column gap-1">
           <DraftFields
             fields={describeGeneralFields(SIZE_FIELDS, preset)}
             resolved={resolved}
@@ -94,11 +94,11 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
         <details ref={detailsRef}>
           <summary className="pad-y-1">
             More{" "}
-            <span className="quiet">
+            <span className="muted">
               ({hasTimingProblem ? "a value needs a change" : "timeouts, latency and other settings"})
             </span>
           </summary>
-          <div className="rows one-column gap-1 pad-y-1">
+          <div className="stack one-column gap-1 pad-y-1">
             <DraftFields fields={moreFields} resolved={resolved} inputMode="text" onText={onText} />
           </div>
         </details>
@@ -106,7 +106,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
           <InputField label="Name (optional)" maxLength={MAX_NAME_LENGTH} value={name} onText={setName} />
         ) : null}
         <div className="cluster-form-buttons row wrap raised">
-          <div className="small warning spreads" role="status">
+          <div className="small warning grow-wide" role="status">
             {droppedSettings.length === 0 ? null : (
               <p>This change does not keep {formatList(droppedSettings, "or")}.</p>
             )}
@@ -114,7 +114,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
               <p key={warning}>{warning}</p>
             ))}
           </div>
-          <div className="row last">
+          <div className="row push-right">
             <Button onClick={onClose}>Cancel</Button>
             <Button kind="main" type="submit">
               {submitLabel}

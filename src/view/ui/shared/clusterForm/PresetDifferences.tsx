@@ -4,7 +4,7 @@ import type { Preset } from "../../../../data/databases/presets.ts";
 
 export function PresetDifferences({ preset }: { readonly preset: Preset }): ReactNode {
   return (
-    <ul className="points">
+    <ul className="bullet-list">
       {preset.differences.map((difference) => (
         <li key={difference}>{difference}</li>
       ))}

@@ -24,7 +24,7 @@ function PresetNotes({ preset }: { readonly preset: Preset }): ReactNode {
         <strong className="strong">{presetLabel(preset)}.</strong> By default: {preset.summary}
       </p>
       <details>
-        <summary className="quiet pad-y-1">How the simulation differs from {preset.shortTitle}</summary>
+        <summary className="muted pad-y-1">How the simulation differs from {preset.shortTitle}</summary>
         <PresetDifferences preset={preset} />
       </details>
     </div>
@@ -34,7 +34,7 @@ function PresetNotes({ preset }: { readonly preset: Preset }): ReactNode {
 function MissingDatabases(): ReactNode {
   return DATABASES_WITHOUT_PRESET.map(({ title, reason }) => (
     <details key={title} className="small">
-      <summary className="quiet pad-y-1">Why {title} is not in the list</summary>
+      <summary className="muted pad-y-1">Why {title} is not in the list</summary>
       <p>{reason}</p>
     </details>
   ));
@@ -52,8 +52,8 @@ export function SystemFields({ draft, problem, onChange }: SystemFieldsProps): R
   const choose = (value: string): void =>
     onChange({ ...draft, system: SYSTEMS.find((candidate) => candidate === value) ?? system });
   return (
-    <div className="rows">
-      <div className="line tops">
+    <div className="stack">
+      <div className="flex items-start">
         <Field label="Database or mode" problem={problem}>
           {(control) => (
             <select {...control} className="field-input" value={system} onChange={({ target }) => choose(target.value)}>

@@ -34,8 +34,8 @@ export function DialogFrame(props: DialogFrameProps) {
           initialFocus={focus === "dialog" ? popup : focus}
           finalFocus={returnsFocus}
         >
-          <Dialog.Title className="dialog-title large row gap-0 target">{title}</Dialog.Title>
-          {description === undefined ? null : <Dialog.Description className="quiet">{description}</Dialog.Description>}
+          <Dialog.Title className="dialog-title large row gap-0 tap-target">{title}</Dialog.Title>
+          {description === undefined ? null : <Dialog.Description className="muted">{description}</Dialog.Description>}
           {children}
           <Dialog.Close className="button dialog-close" data-kind="icon" aria-label="Close">
             <X size={20} aria-hidden="true" />

@@ -27,7 +27,7 @@ export function ErrorFallback({ name, error, onRetry }: ErrorFallbackProps) {
   const [isUnserved, setUnserved] = useState(false);
   const reload = async () => setUnserved(!(await reloadIfServed()));
   return (
-    <div className="missing rows starts pad-y-4 pad-x-4" role="alert">
+    <div className="missing stack justify-start pad-y-4 pad-x-4" role="alert">
       <p>
         {error === undefined
           ? `${name} could not be loaded. You may be offline, or this page may have been updated.`
@@ -61,7 +61,7 @@ export function ErrorFallbackDialog({ onClose, ...part }: ErrorFallbackDialogPro
   return (
     <dialog
       ref={dialog}
-      className="popup ink pad-y-3 pad-x-3"
+      className="popup text-main pad-y-3 pad-x-3"
       aria-label={`${part.name} is unavailable`}
       onClose={onClose}
     >

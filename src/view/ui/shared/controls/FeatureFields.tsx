@@ -8,7 +8,7 @@ export function FeatureFields({ feature, children }: { readonly feature: Feature
   const reason = useUnsupportedReason(feature);
   if (reason === undefined) return children;
   return (
-    <fieldset className="rows one-column" disabled aria-describedby={id}>
+    <fieldset className="stack one-column" disabled aria-describedby={id}>
       {children}
       <p className="note" id={id}>
         {reason}

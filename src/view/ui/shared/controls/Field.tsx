@@ -21,8 +21,8 @@ interface FieldProps {
 /** A validation error in a form. */
 export function FieldError({ id, children }: { readonly id?: string; readonly children: ReactNode }) {
   return (
-    <p className="line small strong ink whole-row" id={id} role="status">
-      <CircleAlert className="sign" size={14} aria-hidden="true" />
+    <p className="flex small strong text-main whole-row" id={id} role="status">
+      <CircleAlert className="line-icon" size={14} aria-hidden="true" />
       <span>{children}</span>
     </p>
   );
@@ -33,8 +33,8 @@ export function Field({ label, problem, isInline = false, isSetting = false, chi
   const id = useId();
   const problemId = `${id}-problem`;
   return (
-    <div className="field rows gap-1" data-row={isInline ? "" : undefined}>
-      <label className={isInline ? "row target" : "small quiet"} htmlFor={id}>
+    <div className="field stack gap-1" data-row={isInline ? "" : undefined}>
+      <label className={isInline ? "row tap-target" : "small muted"} htmlFor={id}>
         {label}
       </label>
       {children({

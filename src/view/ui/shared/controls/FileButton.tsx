@@ -20,7 +20,7 @@ export function FileButton({ label, isPrimary = false, ref, onFile }: FileButton
       <input
         id={id}
         ref={ref}
-        className="only-read"
+        className="sr-only"
         type="file"
         onChange={({ target }) => {
           const file = target.files?.[0];

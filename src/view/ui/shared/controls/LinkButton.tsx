@@ -12,7 +12,7 @@ export function LinkButton({ isStandalone, onPress, children }: LinkButtonProps)
   return (
     <button
       type="button"
-      className={isStandalone ? "link-button target" : "link-button"}
+      className={isStandalone ? "link-button tap-target" : "link-button"}
       onClick={() => void onPress()}
     >
       {children}

@@ -63,11 +63,11 @@ export function LinkField({
     <Field label={label}>
       {(control) => (
         <>
-          <div className="line ends">
+          <div className="flex items-end">
             <input
               {...control}
               ref={field}
-              className="field-input grow narrow mono"
+              className="field-input grow min-w-0 mono"
               readOnly
               value={address}
               onFocus={({ target }) => target.select()}

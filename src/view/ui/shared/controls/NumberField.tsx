@@ -65,7 +65,7 @@ export function NumberField({ range, value, onValue, onConfirm }: NumberFieldPro
             onBlur={onBlur}
             onKeyDown={({ key }) => key === "Enter" && confirm()}
           />
-          <span className="field-unit faint fine">{range.unit}</span>
+          <span className="field-unit faint small-font">{range.unit}</span>
         </span>
       )}
     </Field>

@@ -29,7 +29,7 @@ export function SegmentedControl<Value extends string>({
           <button
             key={choice.value}
             type="button"
-            className={`segmented-choice inverts unbroken ${isChosen ? "strong" : "quiet"}`}
+            className={`segmented-choice inverts nowrap ${isChosen ? "strong" : "muted"}`}
             aria-pressed={isChosen}
             onClick={() => (isChosen ? undefined : onChoose(choice.value))}
           >

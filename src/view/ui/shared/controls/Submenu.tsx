@@ -19,7 +19,7 @@ function InlineSubmenu({ name, children }: SubmenuProps) {
   return (
     <div ref={container}>
       <Menu.Item
-        className="menu-item apart breaks"
+        className="menu-item justify-between wrap-anywhere"
         aria-expanded={isOpen}
         closeOnClick={false}
         onClick={() => setOpen(!isOpen)}
@@ -46,7 +46,7 @@ export function Submenu({ name, children }: SubmenuProps) {
   if (useMediaQuery(NARROW_VIEWPORT)) return <InlineSubmenu name={name}>{children}</InlineSubmenu>;
   return (
     <Menu.SubmenuRoot onOpenChange={followParent}>
-      <Menu.SubmenuTrigger ref={trigger} className="menu-item apart breaks">
+      <Menu.SubmenuTrigger ref={trigger} className="menu-item justify-between wrap-anywhere">
         {name}
         <ChevronRight size={16} aria-hidden="true" />
       </Menu.SubmenuTrigger>

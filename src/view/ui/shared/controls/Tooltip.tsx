@@ -38,7 +38,7 @@ export function Tooltip({ text, children }: TooltipProps) {
       onClickCapture={dismissAfterPress}
     >
       {cloneElement(children, { "aria-describedby": id })}
-      <span className="tip box small ink pad-y-2 pad-x-3" id={id} role="tooltip">
+      <span className="tip box small text-main pad-y-2 pad-x-3" id={id} role="tooltip">
         {text}
       </span>
     </span>

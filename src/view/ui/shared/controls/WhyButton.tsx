@@ -19,7 +19,7 @@ export function WhyButton({ question, shard, eventText, children }: WhyButtonPro
   return (
     <button
       type="button"
-      className="why-button faint round"
+      className="why-button faint rounded"
       aria-label={`Why? ${eventText}`}
       title="Why?"
       onClick={() => askWhy(question, shard)}

@@ -14,7 +14,7 @@ function copyWithExecCommand(text: string): boolean {
   const selection = document.getSelection();
   const previousRange = selection !== null && selection.rangeCount > 0 ? selection.getRangeAt(0) : undefined;
   const mark = document.createElement("span");
-  mark.className = "only-read";
+  mark.className = "sr-only";
   mark.textContent = "copy";
   // While a modal dialog is open, only text inside it can be selected.
   (document.activeElement?.parentElement ?? document.body).append(mark);

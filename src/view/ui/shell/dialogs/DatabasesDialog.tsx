@@ -79,7 +79,7 @@ function SettingCode({ text }: { readonly text: string }) {
       {text.split(/ (?=--)/).map((part, index) => (
         <Fragment key={part}>
           {index === 0 ? "" : " "}
-          <span className={part.startsWith("--") ? "unbroken" : undefined}>{part}</span>
+          <span className={part.startsWith("--") ? "nowrap" : undefined}>{part}</span>
         </Fragment>
       ))}
     </code>
@@ -90,24 +90,24 @@ function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
   const id = useId();
   const { name, version, traps, sources, presets } = lines.database;
   return (
-    <section className="part rows gap-1 one-column" aria-labelledby={id}>
+    <section className="divided stack gap-1 one-column" aria-labelledby={id}>
       <h4 className="bold" id={id}>
         {name}
       </h4>
-      <dl className="pairs rows gap-1">
+      <dl className="label-grid stack gap-1">
         {lines.rows.map(([row, line]) => (
           <Fragment key={row}>
-            <dt className="quiet">{row}</dt>
-            <dd className="breaks">
+            <dt className="muted">{row}</dt>
+            <dd className="wrap-anywhere">
               {line.kind === "setting" ? <SettingCode text={line.text} /> : formatSetting(line)}
               {line.note === "" ? null : <p className="note">{line.note}</p>}
             </dd>
           </Fragment>
         ))}
       </dl>
-      <div className="line">
-        <TriangleAlert className="sign quiet" size={16} aria-hidden="true" />
-        <ul className="points" aria-label="Caution">
+      <div className="flex">
+        <TriangleAlert className="line-icon muted" size={16} aria-hidden="true" />
+        <ul className="bullet-list" aria-label="Caution">
           {traps.map((pitfall) => (
             <li key={pitfall}>{pitfall}</li>
           ))}
@@ -116,7 +116,7 @@ function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
       {"none" in presets ? <p className="note">{presets.none}</p> : null}
       <details className="note">
         <summary>
-          Version {version}, sources<span className="only-read"> for {name}</span>
+          Version {version}, sources<span className="sr-only"> for {name}</span>
         </summary>
         <ul>
           {sources.map(({ title, url }) => (
@@ -171,10 +171,10 @@ export default function DatabasesDialog() {
     <DialogFrame title="Equivalent database settings" description={settings} wide>
       <CopyAll text={plainText(settings, databases, preset)} />
       {preset === undefined ? null : (
-        <section className="rows gap-3 one-column" aria-label="This cluster">
+        <section className="stack gap-3 one-column" aria-label="This cluster">
           <h3 className="large">This cluster</h3>
           <p>{describePreset(preset)}</p>
-          <ul className="points" aria-label="Differences">
+          <ul className="bullet-list" aria-label="Differences">
             {preset.differences.map((difference) => (
               <li key={difference}>{difference}</li>
             ))}
@@ -195,7 +195,7 @@ export default function DatabasesDialog() {
         </p>
       ) : null}
       {groups.map(([topology, title]) => (
-        <section key={topology} className="rows gap-3 one-column" aria-label={title}>
+        <section key={topology} className="stack gap-3 one-column" aria-label={title}>
           <h3 className="large">
             {title}
             {topology === TOPOLOGY_BY_KIND[kindOfCluster(cluster)] ? " (like this cluster)" : ""}

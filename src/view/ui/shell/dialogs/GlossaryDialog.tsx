@@ -26,7 +26,7 @@ export function GlossaryDialog({ initialTerm }: { readonly initialTerm: string |
         {matches.length === 0 ? `No terms match. ${SEARCH_ADVICE}` : plural(matches.length, "term")}
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard. */}
-      <section ref={list} className="glossary-list scrolls" aria-label="Definitions" tabIndex={0}>
+      <section ref={list} className="glossary-list overflow-auto" aria-label="Definitions" tabIndex={0}>
         <DefinitionList rows={matches.map(({ item }) => item)} />
       </section>
     </DialogFrame>

@@ -16,9 +16,9 @@ const LEADER_QUORUM_NOTE =
 
 function Cell({ isGuaranteed }: { readonly isGuaranteed: boolean }) {
   return (
-    <td className={`to-middle ${isGuaranteed ? "ink" : "faint"}`}>
+    <td className={`text-centre ${isGuaranteed ? "text-main" : "faint"}`}>
       {isGuaranteed ? <Check size={16} aria-hidden="true" /> : <Minus size={16} aria-hidden="true" />}
-      <span className="only-read">{isGuaranteed ? "guaranteed" : "not guaranteed"}</span>
+      <span className="sr-only">{isGuaranteed ? "guaranteed" : "not guaranteed"}</span>
     </td>
   );
 }
@@ -27,14 +27,14 @@ function Grid({ caption, grid }: { readonly caption: string; readonly grid: Guar
   return (
     <div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <section className="scrolls" aria-label={caption} tabIndex={0}>
-        <table className="facts small wide">
+      <section className="overflow-auto" aria-label={caption} tabIndex={0}>
+        <table className="data-table small full-width">
           <caption className="medium bold">{caption}</caption>
           <thead>
             <tr>
               <th scope="col">Guarantee</th>
               {grid.columns.map((column) => (
-                <th key={column} className="plain to-middle" scope="col">
+                <th key={column} className="regular text-centre" scope="col">
                   {column}
                 </th>
               ))}
@@ -43,7 +43,7 @@ function Grid({ caption, grid }: { readonly caption: string; readonly grid: Guar
           <tbody>
             {grid.rows.map(({ name, promise, promised }) => (
               <tr key={name}>
-                <th className="plain" scope="row">
+                <th className="regular" scope="row">
                   {promise} <span className="faint block">{GUARANTEE_TITLES[name]}</span>
                 </th>
                 {promised.map((isGuaranteed, index) => (
@@ -70,12 +70,12 @@ function VoidedList({ heading, list }: { readonly heading: string; readonly list
   return (
     <section>
       <h3 className="medium bold">{heading}</h3>
-      <dl className="rows small">
+      <dl className="stack small">
         {list.map(({ what, how, verdicts }) => (
           <div key={what}>
             <dt className="strong">{getDisplayName(what)}</dt>
             {how === "" ? null : <dd>{how}</dd>}
-            <dd className="quiet">
+            <dd className="muted">
               {verdicts.length === 0
                 ? "None, unless a record is corrupted"
                 : verdicts.map((name) => GUARANTEE_TITLES[name]).join(", ")}
@@ -95,7 +95,7 @@ export function GuaranteeTable() {
   // The other tables would be mistaken for claims about this cluster.
   if (isAppointed) return controllerGrid;
   return (
-    <div className="gap-4 rows one-column">
+    <div className="gap-4 stack one-column">
       <Grid caption="By replication mode" grid={modes} />
       <Grid caption="By read policy, in quorum mode" grid={{ ...reads, note: LEADER_QUORUM_NOTE }} />
       <Grid caption="Leaderless, W = 2 of 3" grid={leaderless} />

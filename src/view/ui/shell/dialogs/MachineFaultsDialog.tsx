@@ -29,7 +29,7 @@ function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps)
   const { paused, slowFactor, refusesWrites } = conditions;
   const submit = (command: Command) => submitFormCommand(services, command);
   return (
-    <section className="part rows" aria-label="Process">
+    <section className="divided stack" aria-label="Process">
       <NumberField
         range={{ label: "Slowdown", unit: "×", ...LIMITS.slowFactor }}
         value={slowFactor}
@@ -67,7 +67,7 @@ function ClockFaults({ replica: { replicaId, conditions } }: PartProps) {
   const farthest = toMillis(LIMITS.clockError.max);
   const { min, max } = LIMITS.clockDrift;
   return (
-    <section className="part rows" aria-label="Clock">
+    <section className="divided stack" aria-label="Clock">
       <NumberField
         range={{ label: "Clock offset (negative is behind)", unit: "ms", min: -farthest, max: farthest }}
         value={toMillis(offset)}
@@ -90,7 +90,7 @@ function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
   const submit = (syncTime: number, lies: boolean) =>
     submitFormCommand(services, { kind: "disk", replicaId, syncTime: millis(syncTime), lies });
   return (
-    <section className="part rows" aria-label="Disk">
+    <section className="divided stack" aria-label="Disk">
       {disk.isLying ? (
         <NumberField
           // The minimum is 1, because a lying disk treats 0 as "use the default".

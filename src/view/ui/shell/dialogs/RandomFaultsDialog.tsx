@@ -38,7 +38,7 @@ function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonl
   if (gameDay === undefined) return <p className="note">Random faults are off.</p>;
   const { plan, faultCount } = gameDay;
   return (
-    <div className="row wrap apart" role="status">
+    <div className="row wrap justify-between" role="status">
       <p>
         {capitalize(describeRandomFault(plan, isSharded))} every {formatDuration(plan.every)}, for{" "}
         {formatDuration(plan.lasts)}: {plural(faultCount, "fault")} so far.
@@ -103,7 +103,7 @@ export function RandomFaultsDialog() {
         onValue={(duration) => change({ lasts: seconds(duration) })}
       />
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
-      <div className="line wrap last">
+      <div className="flex wrap push-right">
         <Button onClick={close}>Cancel</Button>
         <Button kind="main" onClick={() => void submit(plan)}>
           {activePlan === undefined ? "Start" : "Restart"}

@@ -56,15 +56,15 @@ export function ShortcutsDialog() {
         isOn={hasSingleKeyShortcuts}
         onChange={(isOn) => store.getState().allowSingleKeyShortcuts(isOn)}
       />
-      <div className="columns rows gap-4">
+      <div className="auto-columns stack gap-4">
         {sections.map(({ group, rows }) => (
           <section key={group}>
             <h3 className="medium bold">{group}</h3>
-            <dl className="pairs rows gap-1">
+            <dl className="label-grid stack gap-1">
               {rows.map(({ key, name }) => (
                 <Fragment key={key}>
                   <dt>
-                    <kbd className="small unbroken">{key}</kbd>
+                    <kbd className="small nowrap">{key}</kbd>
                   </dt>
                   <dd>{name}</dd>
                 </Fragment>

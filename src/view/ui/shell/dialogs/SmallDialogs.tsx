@@ -70,7 +70,7 @@ function ResizeOption({
 }: Pick<MembershipMenuItem, "name" | "note"> & { readonly onChoose: () => void }) {
   const id = useId();
   return (
-    <div className="rows gap-1 starts">
+    <div className="stack gap-1 justify-start">
       <Button aria-describedby={id} onClick={onChoose}>
         {name}
       </Button>
@@ -103,7 +103,7 @@ export function NewRunDialog({ change }: { readonly change: RunProposal }) {
   }
   return (
     <DialogFrame title="Start a new run?" description={sentence}>
-      <div className="line wrap last">
+      <div className="flex wrap push-right">
         <Button onClick={close}>Keep this run</Button>
         <Button kind="main" onClick={() => void confirmNewRun(services, change)}>
           Start new run

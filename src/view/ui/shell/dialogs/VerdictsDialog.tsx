@@ -68,9 +68,9 @@ function VerdictRow({ verdict, doomedCount, stale, onShow }: VerdictRowProps) {
   const Icon = STATUS_ICONS[status];
   const colour = status === "broken" ? "lost" : "";
   return (
-    <li className="line tops">
-      <Icon className={`sign faint ${colour}`} size={16} aria-hidden="true" />
-      <div className="grow narrow">
+    <li className="flex items-start">
+      <Icon className={`line-icon faint ${colour}`} size={16} aria-hidden="true" />
+      <div className="grow min-w-0">
         <p>
           <strong>{GUARANTEE_TITLES[name]}:</strong> <span>{describeGuarantee(name).guarantee}</span>
         </p>
@@ -112,7 +112,7 @@ function VerdictList() {
     void showViolation(services, verdict);
   };
   return (
-    <ul className="rows gap-3">
+    <ul className="stack gap-3">
       {[...verdicts]
         .sort((a, b) => rankOf(a) - rankOf(b))
         .map((verdict) => (

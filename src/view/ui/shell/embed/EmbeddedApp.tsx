@@ -44,7 +44,7 @@ function PlayButton() {
   const services = useServices();
   const isPlaying = useView((state) => state.isPlaying);
   return (
-    <Button className="play" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
+    <Button className="play-button" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
       {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
       {isPlaying ? "Pause" : "Play"}
     </Button>
@@ -83,15 +83,15 @@ export default function EmbeddedApp() {
   useViewport();
   useEffect(() => installEmbeddedInput(services), [services]);
   return (
-    <div className="embed rows gap-0">
+    <div className="embed stack gap-0">
       <main className="app-stage" data-picture={isMap ? "map" : "stage"}>
-        <h1 className="only-read">Replicascope</h1>
+        <h1 className="sr-only">Replicascope</h1>
         <ErrorBoundary name="The picture">
           <MainView />
         </ErrorBoundary>
         <FailureBanner />
       </main>
-      <section className="embed-side column low" aria-label="What happens">
+      <section className="embed-side column min-h-0" aria-label="What happens">
         {isWriting ? (
           <SidePanel />
         ) : isPuzzle ? (
@@ -102,15 +102,15 @@ export default function EmbeddedApp() {
         <div className="stage-notes">
           <NoticeCard />
         </div>
-        <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
+        <section className="gap-3 pad-y-1 pad-x-4 row wrap flex-none" aria-label="This run">
           {isTaught || isPuzzle || isWriting ? null : <PlayButton />}
           {isTaught ? null : <HealButton />}
           {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />
-          <a className="row gap-1 ink target" href={fullPageUrl} target="_blank" rel="noopener">
+          <a className="row gap-1 text-main tap-target" href={fullPageUrl} target="_blank" rel="noopener">
             Open full page
             <ExternalLink size={14} aria-hidden="true" />
-            <span className="only-read">, in a new tab</span>
+            <span className="sr-only">, in a new tab</span>
           </a>
         </section>
       </section>

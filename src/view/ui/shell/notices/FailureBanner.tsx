@@ -35,12 +35,12 @@ export function FailureBanner() {
   if (failure === undefined) return null;
   const subject = failure.replicaId === undefined ? "The event loop" : `Replica ${shownName(failure.replicaId)}`;
   return (
-    <section className="failure rows raised round pad-y-3 pad-x-4" role="alert" aria-labelledby="failure-title">
+    <section className="failure stack raised rounded pad-y-3 pad-x-4" role="alert" aria-labelledby="failure-title">
       <h2 className="large" id="failure-title">
         <OctagonAlert size={18} aria-hidden="true" /> {subject} failed at simulated time {formatClock(failure.at)}. The
         run has stopped.
       </h2>
-      <p className="failure-message small breaks mono scrolls">{failure.message}</p>
+      <p className="failure-message small wrap-anywhere mono overflow-auto">{failure.message}</p>
       <p className="note">
         {failure.message.endsWith(WORKER_ENDED)
           ? "The browser ended the worker, possibly because memory ran out. You can restart the run."

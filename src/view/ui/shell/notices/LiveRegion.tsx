@@ -137,7 +137,7 @@ export function LiveRegion() {
     };
   }, [store]);
   return (
-    <div className="only-read" aria-live="polite">
+    <div className="sr-only" aria-live="polite">
       {text}
     </div>
   );

@@ -27,7 +27,7 @@ function NoticeText({ notice: { text, action } }: { readonly notice: Notice }) {
   return (
     <p>
       {text.slice(0, end)}
-      <span className="only-read">{text.slice(end)}</span>
+      <span className="sr-only">{text.slice(end)}</span>
     </p>
   );
 }

@@ -23,14 +23,14 @@ interface ProgressCardProps {
 export function ProgressCard({ name, verb, text, completed, total, progressLabel, children }: ProgressCardProps) {
   return (
     <section className="card opening row gap-3 box pad-y-1 pad-x-2" aria-label={name}>
-      <p className="only-read" role="status">
+      <p className="sr-only" role="status">
         {name}
       </p>
       <div className="grow">
         <p aria-hidden="true">
           {verb} {text}
         </p>
-        <progress className="wide block" max={Math.max(1, total)} value={completed} aria-label={progressLabel} />
+        <progress className="full-width block" max={Math.max(1, total)} value={completed} aria-label={progressLabel} />
       </div>
       {children}
     </section>

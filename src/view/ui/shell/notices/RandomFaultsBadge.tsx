@@ -16,7 +16,7 @@ export function RandomFaultsBadge() {
   return (
     <button
       type="button"
-      className="random-faults box row gap-3 small ink unbroken pad-x-2"
+      className="random-faults box row gap-3 small text-main nowrap pad-x-2"
       aria-label={`Stop random faults, ${description}`}
       title={description}
       onClick={() => void dispatchCommand(services, { kind: "setGameDay", plan: undefined })}

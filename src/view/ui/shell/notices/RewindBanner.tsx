@@ -23,13 +23,13 @@ export function RewindBanner() {
   if (shownViolation === undefined) return null;
   const { verdict, at, from } = shownViolation;
   return (
-    <section className="row box wrap apart gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
-      <div className="spreads">
+    <section className="row box wrap justify-between gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
+      <div className="grow-wide">
         <h2 id="look-back-title">
           {isAtViolation ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
           {describeGuarantee(verdict).guarantee.replace(/\.$/, "")}”
         </h2>
-        <p className="small quiet">{message || shownViolation.message}</p>
+        <p className="small muted">{message || shownViolation.message}</p>
       </div>
       <Button ref={button} kind="main" onClick={() => void returnToLive(services)}>
         <Undo2 size={16} aria-hidden="true" />

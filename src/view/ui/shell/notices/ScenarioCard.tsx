@@ -14,25 +14,25 @@ export function ScenarioCard() {
   if (scenario === undefined) return null;
   const hide = () => services.store.getState().hideScenarioCard();
   return (
-    <aside className="card scenario-card rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
-      <div className="row apart">
+    <aside className="card scenario-card stack gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
+      <div className="row justify-between">
         <button
           type="button"
-          className="row strong grow narrow target"
+          className="row strong grow min-w-0 tap-target"
           aria-expanded={isOpen}
           aria-controls="scenario-card-about"
           onClick={() => setOpen(!isOpen)}
         >
-          <span className={isOpen ? undefined : "one-line"}>{scenario.title}</span>
+          <span className={isOpen ? undefined : "truncate"}>{scenario.title}</span>
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
         <div className="scenario-card-buttons row">
           <Button onClick={() => void leaveLessons(services)}>Leave lesson</Button>
-          <IconButton className="fixed" name="Dismiss this note" Icon={X} size={16} onClick={hide} />
+          <IconButton className="flex-none" name="Dismiss this note" Icon={X} size={16} onClick={hide} />
         </div>
       </div>
       {isOpen ? (
-        <p className="scenario-card-about quiet scroller pad-x-1" id="scenario-card-about">
+        <p className="scenario-card-about muted scroll-y pad-x-1" id="scenario-card-about">
           {scenario.about}
         </p>
       ) : null}

@@ -48,7 +48,7 @@ function Result({ match, onChoose }: ResultProps) {
         {unavailableReason === undefined ? description : `Unavailable. ${unavailableReason}`}
       </span>{" "}
       {synonym === undefined || synonym === badge || synonym === description ? null : (
-        <span className="small frame unbroken pad-x-2">{synonym}</span>
+        <span className="small frame nowrap pad-x-2">{synonym}</span>
       )}{" "}
       {badge === undefined ? null : <span className="menu-item-key">{badge}</span>}
     </Autocomplete.Item>
@@ -104,24 +104,24 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
             autoHighlight="always"
             keepHighlight
           >
-            <div className="row line-below pad-y-2 pad-x-4">
+            <div className="row border-below pad-y-2 pad-x-4">
               <Search size={20} aria-hidden="true" />
               <Autocomplete.Input
                 ref={input}
-                className="bare large ink grow narrow target unringed"
+                className="unstyled large text-main grow min-w-0 tap-target no-focus-ring"
                 aria-label="Search actions, lessons, settings and terms"
                 placeholder={`Try “${example}”`}
                 onFocus={applyEarlyTyping}
               />
-              <span className="note unbroken" role="status">
+              <span className="note nowrap" role="status">
                 {query.trim() === "" ? "" : plural(count, "result")}
               </span>
-              <Dialog.Close className="button fixed" data-kind="icon" aria-label="Close">
+              <Dialog.Close className="button flex-none" data-kind="icon" aria-label="Close">
                 <X size={20} aria-hidden="true" />
               </Dialog.Close>
             </div>
-            {count === 0 ? <p className="quiet pad-y-4 pad-x-4">Nothing matches. {SEARCH_ADVICE}</p> : null}
-            <Autocomplete.List className="palette-list scroller pad-y-1 pad-x-1" aria-label="Results">
+            {count === 0 ? <p className="muted pad-y-4 pad-x-4">Nothing matches. {SEARCH_ADVICE}</p> : null}
+            <Autocomplete.List className="palette-list scroll-y pad-y-1 pad-x-1" aria-label="Results">
               {({ name, items }: PaletteGroup<Match<PaletteItem>>) => (
                 <Autocomplete.Group key={name} items={items}>
                   <Autocomplete.GroupLabel className="menu-heading strong">{name}</Autocomplete.GroupLabel>
@@ -132,7 +132,7 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
               )}
             </Autocomplete.List>
           </Autocomplete.Root>
-          <p className="palette-help row gap-4 wrap note line-above pad-y-2 pad-x-4">
+          <p className="palette-help row gap-4 wrap note border-above pad-y-2 pad-x-4">
             <span>
               <kbd>↑</kbd> <kbd>↓</kbd> Move
             </span>
@@ -142,7 +142,7 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
             <span>
               <kbd>Esc</kbd> Close
             </span>
-            <span className="last">Name a target, as in “{example}”</span>
+            <span className="push-right">Name a target, as in “{example}”</span>
           </p>
         </Dialog.Popup>
       </Dialog.Portal>

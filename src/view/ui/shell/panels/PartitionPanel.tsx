@@ -16,8 +16,8 @@ export default function PartitionPanel(): ReactNode {
   }, [store]);
   return (
     <>
-      <h2 className="panel-title row fixed line-below large">Partition the network</h2>
-      <div ref={body} className="panel-body grow low column gap-3 pad-y-2">
+      <h2 className="panel-title row flex-none border-below large">Partition the network</h2>
+      <div ref={body} className="panel-body grow min-h-0 column gap-3 pad-y-2">
         <PartitionForm confirmButton={confirmButton} onClose={() => store.getState().uncoverPanel()} />
       </div>
     </>

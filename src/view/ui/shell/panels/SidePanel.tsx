@@ -99,8 +99,8 @@ export function SidePanel(): ReactNode {
         </div>
       ) : (
         <div className="panel-content" hidden={isCovered}>
-          <div className="panel-title row fixed line-below">
-            <h2 className="only-read">{title}</h2>
+          <div className="panel-title row flex-none border-below">
+            <h2 className="sr-only">{title}</h2>
             <PopupButton
               className="large"
               kind="quiet"
@@ -112,7 +112,7 @@ export function SidePanel(): ReactNode {
               <ChevronDown size="1em" aria-hidden="true" />
             </PopupButton>
           </div>
-          <div key={title} className="panel-body grow relative scroller pad-y-2" tabIndex={-1}>
+          <div key={title} className="panel-body grow relative scroll-y pad-y-2" tabIndex={-1}>
             {content}
           </div>
         </div>

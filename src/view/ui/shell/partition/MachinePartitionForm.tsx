@@ -125,7 +125,7 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
     >
       {presets.length === 0 ? null : (
         <fieldset className="buttons">
-          <legend className="only-read">Presets</legend>
+          <legend className="sr-only">Presets</legend>
           {presets.map(({ name, machines }) => (
             <Button
               key={name}
@@ -145,11 +145,11 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
           ))}
         </fieldset>
       )}
-      <p className="quiet">Choose the machines to separate from the rest. Their local clients go with them.</p>
-      <fieldset className="line gap-4 wrap">
-        <legend className="only-read">Machines to isolate</legend>
+      <p className="muted">Choose the machines to separate from the rest. Their local clients go with them.</p>
+      <fieldset className="flex gap-4 wrap">
+        <legend className="sr-only">Machines to isolate</legend>
         {ids.map((id) => (
-          <label key={id} className="row target">
+          <label key={id} className="row tap-target">
             <input
               type="checkbox"
               checked={isolatedIds.includes(id)}
@@ -161,7 +161,7 @@ export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
           </label>
         ))}
         {parts.map((part) => (
-          <label key={part} className="row target">
+          <label key={part} className="row tap-target">
             <input
               type="checkbox"
               checked={isolatedParts.includes(part)}

@@ -32,7 +32,7 @@ export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, 
     <>
       <div className="partition-choices">
         {children}
-        <div className="rows gap-1" role="status">
+        <div className="stack gap-1" role="status">
           {isOneGroup ? (
             <FieldError>A partition needs at least two sides.</FieldError>
           ) : (
@@ -40,7 +40,7 @@ export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, 
           )}
         </div>
       </div>
-      <div className="line wrap last fixed">
+      <div className="flex wrap push-right flex-none">
         <Button onClick={onClose}>Cancel</Button>
         <Button ref={isOneGroup ? null : confirmButton} kind="main" disabled={isOneGroup} onClick={() => void apply()}>
           Partition the network

@@ -66,11 +66,11 @@ function Row({ address, detail, side, sides, onChoose }: RowProps) {
   return (
     <tr>
       <th scope="row">
-        {name} <span className="faint plain">{detail}</span>
+        {name} <span className="faint regular">{detail}</span>
       </th>
       {sides.map((choice) => (
         <td key={choice}>
-          <label className="centre rows gap-0 pad-x-3 target">
+          <label className="place-centre stack gap-0 pad-x-3 tap-target">
             <input
               type="radio"
               name={`side-${name}`}
@@ -111,13 +111,13 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
     members.replicas.length + listControllerParts(members.controller).length,
   );
   return (
-    <table className="facts wide">
-      <caption className="only-read">The side of each replica and client</caption>
+    <table className="data-table full-width">
+      <caption className="sr-only">The side of each replica and client</caption>
       <thead>
         <tr>
           <th scope="col">{members.controller ? "Participant" : "Replica or client"}</th>
           {availableSides.map((side) => (
-            <th key={side} scope="col" className="to-middle">
+            <th key={side} scope="col" className="text-centre">
               {side}
             </th>
           ))}
@@ -178,7 +178,7 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
     >
       {isPuzzle ? null : (
         <fieldset className="buttons">
-          <legend className="only-read">Presets</legend>
+          <legend className="sr-only">Presets</legend>
           {presets.map((preset) => (
             <Button
               key={preset.id}
@@ -191,16 +191,16 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
           ))}
         </fieldset>
       )}
-      {hasStage ? <p className="quiet">You can also partition the cluster by dragging a line across it.</p> : null}
+      {hasStage ? <p className="muted">You can also partition the cluster by dragging a line across it.</p> : null}
       <details open={isPuzzle}>
-        <summary className="target">Choose each side</summary>
-        <p className="quiet small">
+        <summary className="tap-target">Choose each side</summary>
+        <p className="muted small">
           No messages pass between sides until you heal the network.
           {controller?.group && 2 * controller.group.majoritySize > controller.group.members.length
             ? " The controller works only where a majority of its members is."
             : ""}
         </p>
-        <div className="scrolls relative">
+        <div className="overflow-auto relative">
           <SideTable members={members} sides={sides} onChange={choose} />
         </div>
       </details>

@@ -33,15 +33,15 @@ interface PresetTableProps {
 
 export function PresetTable({ config, plannedConfig, onChoose }: PresetTableProps) {
   return (
-    <table className="facts digits">
-      <caption className="only-read">Region presets</caption>
+    <table className="data-table tabular-nums">
+      <caption className="sr-only">Region presets</caption>
       <thead>
         <tr>
           <th scope="col">Replicas</th>
-          <th scope="col" className="to-right">
+          <th scope="col" className="text-right">
             Write latency
           </th>
-          <th scope="col" className="to-right">
+          <th scope="col" className="text-right">
             If Virginia fails
           </th>
         </tr>
@@ -54,18 +54,22 @@ export function PresetTable({ config, plannedConfig, onChoose }: PresetTableProp
             // The whole row can be pressed. WebKit could not place an invisible button over a table row.
             <tr
               key={preset.name}
-              className="inverts ringed"
+              className="inverts focus-ring"
               data-chosen={isChosen ? "" : undefined}
               onClick={() => onChoose(preset.draft)}
             >
               <th scope="row">
-                <button type="button" className="bare strong wide rows gap-0 pad-y-1 pad-x-2" aria-pressed={isChosen}>
+                <button
+                  type="button"
+                  className="unstyled strong full-width stack gap-0 pad-y-1 pad-x-2"
+                  aria-pressed={isChosen}
+                >
                   {preset.name}
-                  <span className="small plain">{formatRegions(preset.draft.rows)}</span>
+                  <span className="small regular">{formatRegions(preset.draft.rows)}</span>
                 </button>
               </th>
-              <td className="to-right">{formatLatency(estimateWriteLatency(run))}</td>
-              <td className="to-right">
+              <td className="text-right">{formatLatency(estimateWriteLatency(run))}</td>
+              <td className="text-right">
                 <FirstRegionOutage run={run} />
               </td>
             </tr>

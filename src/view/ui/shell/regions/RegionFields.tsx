@@ -50,7 +50,7 @@ interface RowProps extends RegionFieldsProps {
 
 function Row({ draft, onChange, index, row }: RowProps) {
   return (
-    <li className="line ends">
+    <li className="flex items-end">
       <SelectField
         label={`Region ${index + 1}`}
         value={row.name}
@@ -75,7 +75,7 @@ const ROUND_TRIP_RANGE = { unit: "ms", min: 0.2, max: 5_000 };
 function Distances({ draft, onChange }: RegionFieldsProps) {
   return (
     <Section title="Round-trip times">
-      <div className="columns rows">
+      <div className="auto-columns stack">
         {listRegionPairs(draft.rows).map(([from, to]) => (
           <NumberField
             key={regionPairKey(from, to)}
@@ -104,13 +104,13 @@ export function RegionFields({ draft, onChange }: RegionFieldsProps) {
   const { rows } = draft;
   const [next] = listUnusedRegions(rows);
   return (
-    <div className="rows gap-3 pad-y-3">
-      <ul className="rows">
+    <div className="stack gap-3 pad-y-3">
+      <ul className="stack">
         {rows.map((row, index) => (
           <Row key={row.name} draft={draft} onChange={onChange} index={index} row={row} />
         ))}
       </ul>
-      <div className="gap-4 row wrap apart">
+      <div className="gap-4 row wrap justify-between">
         {rows.length >= MAX_DRAFT_REGIONS || next === undefined ? null : (
           <Button onClick={() => onChange({ ...draft, rows: [...rows, { name: next, replicas: 1 }] })}>
             <Plus size={16} aria-hidden="true" />

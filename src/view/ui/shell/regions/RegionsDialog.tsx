@@ -26,11 +26,11 @@ function WriteCosts({ plannedConfig }: { readonly plannedConfig: RunConfig }) {
   const longest = Math.max(...costs.map(({ quorumDelay }) => quorumDelay), 1);
   return (
     <Section title="Latency by write quorum">
-      <ol className="rows gap-1 quiet digits">
+      <ol className="stack gap-1 muted tabular-nums">
         {costs.map(({ quorumSize, quorumDelay, isCurrent }) => (
           <li
             key={quorumSize}
-            className={isCurrent ? "row ink strong" : "row"}
+            className={isCurrent ? "row text-main strong" : "row"}
             aria-current={isCurrent ? "true" : undefined}
           >
             <span>W {quorumSize}</span>
@@ -97,7 +97,7 @@ function RegionsForm({ config, initialDraft }: RegionsFormProps) {
   };
   return (
     <>
-      <div className="scrolls dialog-rows rows gap-3">
+      <div className="overflow-auto dialog-rows stack gap-3">
         <PresetTable config={config} plannedConfig={plannedConfig} onChoose={setDraft} />
         {plannedConfig === undefined ? (
           <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
@@ -111,7 +111,7 @@ function RegionsForm({ config, initialDraft }: RegionsFormProps) {
           </details>
         )}
       </div>
-      <div className="line wrap last">
+      <div className="flex wrap push-right">
         <Button onClick={close}>Cancel</Button>
         <Button kind="main" {...ariaButtonProps(!isTooMany, start)}>
           Start

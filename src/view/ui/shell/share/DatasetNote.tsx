@@ -16,14 +16,14 @@ export function DatasetNote({ dataset }: { readonly dataset: DatasetName }): Rea
     download(name, blob);
   };
   return (
-    <div className="rows">
-      <p className="breaks">
+    <div className="stack">
+      <p className="wrap-anywhere">
         The link and the scenario file do not include your {embedder === undefined ? "vectors" : "imported texts"}, so
         send {file} too. The page asks for it, and the command line looks for it next to the scenario.
         {embedder === "minilm" ? " Recipients without the model need a copy with vectors instead." : ""}
       </p>
       {embedder === undefined ? null : (
-        <Button className="at-start" onClick={() => void notifyOnError(services, save)}>
+        <Button className="self-start" onClick={() => void notifyOnError(services, save)}>
           Save with vectors
         </Button>
       )}

@@ -66,7 +66,7 @@ export function DownloadButtons({
     }
   };
   return (
-    <div className="rows starts">
+    <div className="stack justify-start">
       <div className="row wrap">
         {FORMATS.map((format) => (
           <Button key={format} {...ariaButtonProps(format === "json" || !isOutdated, () => void save(format))}>

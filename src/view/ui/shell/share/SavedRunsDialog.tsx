@@ -65,7 +65,7 @@ function SaveForm({ change }: { readonly change: Change }) {
     if (trimmedName !== "") void change((saver) => saver.saveAs(trimmedName));
   };
   return (
-    <form className="line ends" onSubmit={save}>
+    <form className="flex items-end" onSubmit={save}>
       <InputField label="Save the current run as" maxLength={MAX_NAME_LENGTH} value={name} onText={setName} />
       <Button type="submit" disabled={name.trim() === ""}>
         <Save size={16} aria-hidden="true" />
@@ -96,18 +96,18 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
     if (name !== undefined) void change((saver) => saver.runs.rename(run.id, name));
   };
   return (
-    <li className="row wrap apart line-below pad-y-2">
-      <div className="spreads narrow">
+    <li className="row wrap justify-between border-below pad-y-2">
+      <div className="grow-wide min-w-0">
         {isNaming ? (
-          <RenameForm name={run.name} label={`New name for ${run.name}`} className="line ends" onDone={rename} />
+          <RenameForm name={run.name} label={`New name for ${run.name}`} className="flex items-end" onDone={rename} />
         ) : (
-          <p className="strong breaks" id={nameId}>
+          <p className="strong wrap-anywhere" id={nameId}>
             {run.name}
           </p>
         )}
         <p className="note">{describeRun(run)}</p>
       </div>
-      <div className="line gap-1">
+      <div className="flex gap-1">
         <Button aria-label={`Open ${run.name}`} onClick={onOpen}>
           <Play size={16} aria-hidden="true" />
           Open
@@ -144,7 +144,7 @@ export default function SavedRunsDialog() {
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
       {runs?.length === 0 ? <p className="note">No other runs yet.</p> : null}
       {runs === undefined || runs.length === 0 ? null : (
-        <ul className="scrolls line-above" aria-label="Saved runs">
+        <ul className="overflow-auto border-above" aria-label="Saved runs">
           {runs.map((run) => (
             <RunItem key={run.id} run={run} onOpen={() => openRun(run)} change={change} />
           ))}

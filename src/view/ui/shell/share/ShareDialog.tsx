@@ -55,7 +55,7 @@ function TerminalCommands({ hash }: { readonly hash: string | undefined }) {
   return (
     <details>
       <summary>Terminal commands and run hash</summary>
-      <div className="rows note pad-y-2">
+      <div className="stack note pad-y-2">
         <p>
           To serve this page on your local network, run{" "}
           <ShellCommand>npx --no-install vite preview --host</ShellCommand>. It prints the network address.
@@ -71,7 +71,7 @@ function TerminalCommands({ hash }: { readonly hash: string | undefined }) {
           <ShellCommand>npm run -s sim -- file.json</ShellCommand>.
         </p>
         <p>
-          Run hash <span className="breaks mono">{hash}</span>
+          Run hash <span className="wrap-anywhere mono">{hash}</span>
         </p>
       </div>
     </details>
@@ -161,9 +161,9 @@ export default function ShareDialog() {
         isPrimary={!embedTarget.isLesson}
       />
       <DatasetNote dataset={content.inputs.config.workload.dataset} />
-      <div className="columns rows gap-4 tops">
+      <div className="auto-columns stack gap-4 items-start">
         <ShareQrCode page={page} onPage={setPage} target={qrTarget} />
-        <div className="rows gap-3">
+        <div className="stack gap-3">
           {isFile ? null : (
             <EmbedField
               address={`${page}${embedTarget.urlSuffix}`}

@@ -30,8 +30,8 @@ function FullscreenCode({ code, address, onClose }: CodeProps & { readonly onClo
     };
   }, [onClose]);
   return (
-    <Dialog.Popup className="share-screen centre rows gap-0" aria-label="The link as a QR code, full screen">
-      <QrCode code={code} name="The link as a QR code" className="wide tall" />
+    <Dialog.Popup className="share-screen place-centre stack gap-0" aria-label="The link as a QR code, full screen">
+      <QrCode code={code} name="The link as a QR code" className="full-width full-height" />
       {address.length > MAX_DISPLAYED_URL_LENGTH ? null : (
         // The address is as large as possible on one line.
         <p className="mono" style={{ fontSize: `min(5dvh, ${150 / address.length}vw)` }}>
@@ -55,7 +55,7 @@ function Code({ code, address, takesFocus }: CodeProps & { readonly takesFocus: 
   const [close] = useState(() => () => setOpen(false));
   return (
     <Dialog.Root open={isOpen} onOpenChange={setOpen}>
-      <QrCode code={code} name="The link as a QR code" className="frame wide" />
+      <QrCode code={code} name="The link as a QR code" className="frame full-width" />
       <Dialog.Trigger className="button" ref={button}>
         <Maximize size={16} aria-hidden="true" />
         Show full screen
@@ -72,7 +72,7 @@ function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage
   const [problem, setProblem] = useState<string>();
   return (
     <form
-      className="rows"
+      className="stack"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
@@ -97,7 +97,7 @@ function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage
           setProblem(undefined);
         }}
       />
-      <Button type="submit" className="at-start">
+      <Button type="submit" className="self-start">
         Create QR code
       </Button>
     </form>
@@ -117,31 +117,31 @@ export function ShareQrCode({ page, onPage, target }: ShareQrCodeProps) {
   const isTyped = page !== getPageUrl();
   if (!isReachableByOthers(page)) {
     return (
-      <div className="rows">
+      <div className="stack">
         <PublicUrlForm page={page} onPage={onPage} />
       </div>
     );
   }
   if (code === undefined) {
     return (
-      <div className="rows">
+      <div className="stack">
         <p>
           This link is too long for a QR code. It has {address.length} characters, and a phone can only scan{" "}
           {MAX_QR_URL_LENGTH} from the back of a room.
         </p>
-        <ul className="points rows gap-1">
+        <ul className="bullet-list stack gap-1">
           <li>Send the file instead. Students open it with Menu › Run › Save or open.</li>
           <li>Shorten the run by using fewer actions or branches.</li>
           <li>
             Share a built-in lesson, which has a short link such as{" "}
-            <span className="breaks mono">?lesson=who-leads</span>.
+            <span className="wrap-anywhere mono">?lesson=who-leads</span>.
           </li>
         </ul>
       </div>
     );
   }
   return (
-    <div className="rows">
+    <div className="stack">
       <Code code={code} address={address} takesFocus={isTyped} />
       <p className="note">The code opens {target.description}.</p>
       {isTyped ? <LinkButton onPress={() => onPage(getPageUrl())}>Use another address</LinkButton> : null}

@@ -6,7 +6,7 @@ export function ShellCommand({ children }: { readonly children: string }): React
     <code className="mono">
       {[...children.matchAll(/(\S+)(\s*)/g)].map(({ 1: word, 2: space, index }) => (
         <Fragment key={index}>
-          <span className="unbroken">{word}</span>
+          <span className="nowrap">{word}</span>
           {space}
         </Fragment>
       ))}

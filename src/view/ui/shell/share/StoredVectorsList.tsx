@@ -15,9 +15,9 @@ function VectorsItem({ vectors, onDelete }: VectorsItemProps) {
   const { file, rows, dimension, savedAt } = vectors;
   const dateText = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
   return (
-    <li className="row wrap apart line-below pad-y-2">
-      <div className="spreads narrow">
-        <p className="strong breaks">{file}</p>
+    <li className="row wrap justify-between border-below pad-y-2">
+      <div className="grow-wide min-w-0">
+        <p className="strong wrap-anywhere">{file}</p>
         <p className="note">
           {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {dateText}
         </p>
@@ -38,7 +38,7 @@ export function StoredVectorsList() {
       <p className="note">
         These are stored in this browser. If you delete them, runs that use them will ask for the file again.
       </p>
-      <ul className="line-above" aria-label="Imported vectors">
+      <ul className="border-above" aria-label="Imported vectors">
         {tables.map((vectors) => (
           <VectorsItem
             key={vectors.digest}

@@ -17,18 +17,18 @@ export function AxisLabels({ kind, rows, isSharded }: AxisLabelsProps) {
   const hasTwoRows = kind.hasTerms && !isSharded && rows.band.height >= 2 * rows.labelHeight;
   const band = hasTwoRows ? { ...rows.band, height: rows.band.height / 2 } : rows.band;
   return (
-    <dl className="time-labels fixed small" data-brief={rows.isBrief}>
+    <dl className="time-labels flex-none small" data-brief={rows.isBrief}>
       {(["band", "outages", ...LANES] as const).map((row) =>
         rows[row] === undefined || (row === "outages" && !namesOutages) ? null : (
           // Values are written outside React, so the key discards a shard's values when the overview returns.
           <div
             key={`${row} ${isSharded}`}
-            className="time-label row apart unbroken"
+            className="time-label row justify-between nowrap"
             data-row={row}
             hidden={row === "outages" && !hasOutages}
             style={row === "band" ? band : rows[row]}
           >
-            <dt className="quiet">
+            <dt className="muted">
               {isSharded && row === "band" ? "Shards" : rowName(row, kind)} <span />
             </dt>
             <dd className="strong" />

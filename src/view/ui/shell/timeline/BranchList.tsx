@@ -33,26 +33,26 @@ function BranchRow({ branch, onGo }: RowProps) {
   };
   if (isRenaming) {
     return (
-      <li className="row gap-1 line-above">
+      <li className="row gap-1 border-above">
         <RenameForm
           name={branch.name}
           label={`Name of the branch ${branch.name}`}
-          className="line gap-1 grow pad-y-1"
+          className="flex gap-1 grow pad-y-1"
           onDone={rename}
         />
       </li>
     );
   }
   return (
-    <li className="row gap-1 line-above" aria-current={onGo === undefined ? "true" : undefined}>
+    <li className="row gap-1 border-above" aria-current={onGo === undefined ? "true" : undefined}>
       <button
         type="button"
-        className="time-branch-name column small grow narrow ink round pad-y-1 pad-x-1"
+        className="time-branch-name column small grow min-w-0 text-main rounded pad-y-1 pad-x-1"
         disabled={onGo === undefined}
         onClick={onGo}
       >
         <span className={onGo === undefined ? "strong" : undefined}>{branch.name}</span>
-        <span className="quiet">{describeBranch(branch)}</span>
+        <span className="muted">{describeBranch(branch)}</span>
       </button>
       <IconButton name={`Rename ${branch.name}`} Icon={Pencil} onClick={() => setRenaming(true)} />
       {onGo === undefined ? null : <DeleteButton itemName={branch.name} onDelete={() => dropBranch(branch.id)} />}
@@ -77,7 +77,7 @@ export function BranchList({ onGo }: { readonly onGo: () => void }) {
           <BranchRow key={branch.id} branch={branch} onGo={() => switchTo(branch)} />
         ))}
       </ul>
-      <p className="note line-above pad-y-2">
+      <p className="note border-above pad-y-2">
         {branches.length === 0
           ? "Rewind and change something. The original run is kept here as a branch."
           : branches.length >= MAX_BRANCHES

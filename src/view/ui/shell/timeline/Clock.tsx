@@ -29,7 +29,7 @@ function RunningClock() {
   }, [frames]);
   return (
     <div
-      className="time-clock large bold unbroken"
+      className="time-clock large bold nowrap"
       ref={element}
       role="timer"
       aria-live="off"
@@ -100,7 +100,12 @@ export function Clock() {
       {isTyped ? <TimeInput onClose={() => setAnswered(requests)} /> : <RunningClock />}
       {isTyped ? null : (
         <Tooltip text={`Jump to a time (${formatShortcut("j")})`}>
-          <button type="button" className="time-clock-open cover" aria-label="Jump to a time" onClick={openInput} />
+          <button
+            type="button"
+            className="time-clock-open fill-parent"
+            aria-label="Jump to a time"
+            onClick={openInput}
+          />
         </Tooltip>
       )}
     </div>

@@ -20,8 +20,8 @@ function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
       description="Each row shows the worst replica: the one furthest behind, or with the lowest recall. Latency percentiles and availability cover the writes sent around that time."
       wide
     >
-      <div className="scrolls">
-        <table className="facts small wide unbroken to-right">
+      <div className="overflow-auto">
+        <table className="data-table small full-width nowrap text-right">
           <thead>
             <tr>
               {[

@@ -14,8 +14,8 @@ export function PastNotice(): ReactNode {
   const distance = useView(({ extent, virtualNow }) => extent.end - virtualNow);
   if (!isPast || !isAvailable) return null;
   return (
-    <div className="foot-past row apart small pad-x-2">
-      <p className="strong digits">You are {formatDuration(micros(distance))} in the past.</p>
+    <div className="foot-past row justify-between small pad-x-2">
+      <p className="strong tabular-nums">You are {formatDuration(micros(distance))} in the past.</p>
       <Button onClick={perform}>
         Back to now
         <ChevronsRight size={16} aria-hidden="true" />

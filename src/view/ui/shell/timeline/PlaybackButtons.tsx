@@ -23,7 +23,7 @@ export function StepButtons() {
     (state) => state.runId !== 0 && !state.isPlaying && (state.layout.isTimelineExpanded || !isLessonOpen(state)),
   );
   return (
-    <div className="foot-steps row gap-0 fixed">
+    <div className="foot-steps row gap-0 flex-none">
       {isShown ? (
         <>
           <ActionButton id="stepBack" kind="icon">
@@ -49,7 +49,7 @@ export function NowButton({ axis }: { readonly axis: AxisStore }) {
     perform();
   };
   return (
-    <Button className="fine" onClick={toNow} aria-label={isPast ? "Back to now" : "Follow now"}>
+    <Button className="small-font" onClick={toNow} aria-label={isPast ? "Back to now" : "Follow now"}>
       now
       <ChevronsRight size={16} aria-hidden="true" />
     </Button>

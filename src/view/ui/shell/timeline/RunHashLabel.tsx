@@ -28,21 +28,21 @@ export function RunHashLabel() {
   const seed = useView((state) => state.config?.seed);
   if (seed === undefined) return null;
   return (
-    <div className="small quiet last fixed unbroken to-right">
+    <div className="small muted push-right flex-none nowrap text-right">
       <Tooltip
         text={`This hash covers every event so far: ${hash}. The same seed and commands always give the same hash. Click to copy it.`}
       >
         <button
           type="button"
-          className="time-hash round"
+          className="time-hash rounded"
           aria-label={`Copy run hash ${hash}, shown as run ${shortHash(hash)}`}
           onClick={() => void copyHash(services, hash)}
         >
-          <span className="ink mono">{shortHash(hash)}</span>
+          <span className="text-main mono">{shortHash(hash)}</span>
         </button>
       </Tooltip>
       <div>
-        seed <span className="ink mono">{seed}</span>
+        seed <span className="text-main mono">{seed}</span>
       </div>
     </div>
   );

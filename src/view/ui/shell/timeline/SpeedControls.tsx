@@ -59,10 +59,10 @@ export function SpeedSlider() {
     setRate(nextRate);
   };
   return (
-    <div className="time-speed grow narrow">
+    <div className="time-speed grow min-w-0">
       <input
         type="range"
-        className="wide"
+        className="full-width"
         aria-label="Speed"
         aria-valuetext={describeRate(rate)}
         min={MIN_SLIDER_POSITION}
@@ -97,7 +97,7 @@ export function SpeedPresets() {
   const presetName = speedPresetName(rate);
   return (
     <>
-      <span className="grow narrow small strong unbroken to-right">
+      <span className="grow min-w-0 small strong nowrap text-right">
         {presetName === "other" ? formatRate(rate) : null}
       </span>
       <SegmentedControl<"slow" | "real" | "other">
@@ -139,7 +139,7 @@ function SpeedDescription() {
   const { rate } = usePlaybackRate();
   const shortfall = useSpeedShortfall(rate);
   return (
-    <p className="small quiet unbroken to-middle">
+    <p className="small muted nowrap text-centre">
       <span aria-hidden="true">Speed: </span>
       {shortfall === undefined ? describeRateBriefly(rate) : describeRateShortfall(rate, shortfall)}
     </p>

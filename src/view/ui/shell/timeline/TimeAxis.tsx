@@ -67,10 +67,10 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
   }, [services, axis, rows]);
 
   return (
-    <div className="time-axis grow narrow line gap-0 relative" ref={root}>
+    <div className="time-axis grow min-w-0 flex gap-0 relative" ref={root}>
       {rows.valueWidth > 0 ? <AxisLabels isSharded={isOfShards} kind={AXIS_KINDS[kind]} rows={rows} /> : null}
-      <div className="time-plot grow narrow relative">
-        <canvas className="cover wide tall" />
+      <div className="time-plot grow min-w-0 relative">
+        <canvas className="fill-parent full-width full-height" />
         <div
           className="time-surface"
           role="slider"
@@ -88,7 +88,7 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
         </div>
         <div className="time-hairline-clip" aria-hidden="true">
           <div className="time-hairline" hidden />
-          <div className="time-hairline-label unbroken small round pad-x-2" />
+          <div className="time-hairline-label nowrap small rounded pad-x-2" />
         </div>
         <div className="time-marks" role="group" aria-label="Timeline markers">
           <svg width="1" height="1" tabIndex={-1} />

@@ -32,7 +32,7 @@ export function TimeRangeControls({ axis }: { readonly axis: AxisStore }) {
       <TooltipButton name="Show a longer period" kind="icon" onClick={() => zoom(ZOOM_FACTOR)}>
         <Minus size={16} aria-hidden="true" />
       </TooltipButton>
-      <output className="time-span small unbroken to-middle" aria-label="Visible period">
+      <output className="time-span small nowrap text-centre" aria-label="Visible period">
         {hasAll ? "all" : formatDuration(view.span)}
       </output>
       <TooltipButton

@@ -45,7 +45,7 @@ export function TimeSummary() {
   const { hasTerms } = useView(axisKindOf);
   const marks = useView(selectTimelineMarks);
   return (
-    <div className="only-read">
+    <div className="sr-only">
       <table hidden={!hasTerms}>
         <caption>Leaders over time</caption>
         <thead>

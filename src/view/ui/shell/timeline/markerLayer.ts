@@ -165,7 +165,7 @@ export class MarkerLayer {
     selection.attr("role", "button").append("rect").attr("class", "time-mark-hit");
     selection.append("path").attr("class", "time-mark-shape");
     selection.append("path").attr("class", "time-mark-cross");
-    selection.append("text").attr("class", "time-mark-text fine strong").attr("dy", "0.35em");
+    selection.append("text").attr("class", "time-mark-text small-font strong").attr("dy", "0.35em");
     return selection
       .on("pointerenter focus", (_, cluster) => this.#showCluster(cluster))
       .on("pointerleave", this.#onLeave)

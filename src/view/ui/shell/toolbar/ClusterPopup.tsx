@@ -86,7 +86,7 @@ function Choice({ ref, name, label, digit, isChosen, unavailable, onChoose, chil
       <button
         ref={ref}
         type="button"
-        className="mode-choice inverts row gap-4 wide round pad-y-1 pad-x-2"
+        className="mode-choice inverts row gap-4 full-width rounded pad-y-1 pad-x-2"
         aria-pressed={isChosen}
         {...ariaButtonProps(unavailable === undefined, onChoose)}
       >
@@ -213,8 +213,8 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
             finalFocus={anchor}
             onKeyDown={onKeyDown}
           >
-            <Popover.Title className="only-read">Cluster</Popover.Title>
-            <div className="rows line-below pad-y-2 pad-x-2">
+            <Popover.Title className="sr-only">Cluster</Popover.Title>
+            <div className="stack border-below pad-y-2 pad-x-2">
               <div className="mode-quorums row wrap">
                 <QuorumSteppers cluster={cluster} />
               </div>

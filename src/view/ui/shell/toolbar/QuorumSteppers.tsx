@@ -42,20 +42,20 @@ function Stepper({ letter, name, tip, label, value, max, isOverridden, isFixed, 
   };
   return (
     <fieldset className="row">
-      <legend className="only-read">{name}</legend>
+      <legend className="sr-only">{name}</legend>
       <Tooltip text={tip}>
         <button type="button" className="tip-sign" aria-label={`What ${letter} means`}>
           {letter}
         </button>
       </Tooltip>
-      <span className="box line gap-0">
-        <button type="button" className="bar-step centre rows" aria-label={`Decrease ${letter}`} {...step(-1)}>
+      <span className="box flex gap-0">
+        <button type="button" className="bar-step place-centre stack" aria-label={`Decrease ${letter}`} {...step(-1)}>
           <Minus size={14} aria-hidden="true" />
         </button>
-        <output className="strong at-middle pad-x-1" aria-label={`${name} of ${max}${isOverridden ? ", off" : ""}`}>
+        <output className="strong self-centre pad-x-1" aria-label={`${name} of ${max}${isOverridden ? ", off" : ""}`}>
           {isOverridden ? <span className="faint">{value}</span> : value}
         </output>
-        <button type="button" className="bar-step centre rows" aria-label={`Increase ${letter}`} {...step(1)}>
+        <button type="button" className="bar-step place-centre stack" aria-label={`Increase ${letter}`} {...step(1)}>
           <Plus size={14} aria-hidden="true" />
         </button>
       </span>
@@ -182,7 +182,7 @@ export function QuorumNotes({ cluster }: { readonly cluster: ClusterConfig }) {
   const quorumsOverlap = overlap === undefined && usesReadQuorum(cluster);
   if (warnings.length === 0 && !quorumsOverlap) return null;
   return (
-    <div className="line small wrap" role="status">
+    <div className="flex small wrap" role="status">
       {quorumsOverlap ? (
         <p className="row strong">
           <Check size={14} aria-hidden="true" />

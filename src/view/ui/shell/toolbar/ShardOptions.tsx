@@ -15,7 +15,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
   const time = healAfter ?? BROWSER_HEAL_DELAY;
   const canHeal = useView((state) => selectSupports(state, "healing"));
   return (
-    <div className="rows pad-y-2 pad-x-2">
+    <div className="stack pad-y-2 pad-x-2">
       <div className="mode-shards row wrap">
         <span aria-hidden="true">Placement</span>
         <SegmentedControl

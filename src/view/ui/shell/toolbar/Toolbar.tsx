@@ -58,7 +58,7 @@ export function Toolbar(): ReactNode {
       data-tight={hasView ? undefined : ""}
       data-bare={isMinimal ? "" : undefined}
     >
-      <h1 className={level < COLLAPSE_LEVEL.noWordmark ? "bar-wordmark bold" : "only-read"}>Replicascope</h1>
+      <h1 className={level < COLLAPSE_LEVEL.noWordmark ? "bar-wordmark bold" : "sr-only"}>Replicascope</h1>
       {isFullPage ? <BackToClusterButton /> : null}
       {cluster === undefined || isFullPage ? null : (
         <div className="bar-settings row">
@@ -69,7 +69,7 @@ export function Toolbar(): ReactNode {
       {hasView ? <ViewSwitcher isCompact={view === "stage" || level > 0} /> : null}
       {isFullPage ? null : <ShardSwitcher isCompact={!hasView} />}
       {hasVerdict ? <Verdict /> : null}
-      <div className="row gap-0 last">
+      <div className="row gap-0 push-right">
         {hasLinks ? (
           <>
             <ActionButton id="view-drill" kind="quiet" aria-current={view === "drill" ? "page" : undefined}>

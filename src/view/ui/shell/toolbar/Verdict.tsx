@@ -64,7 +64,7 @@ export function Verdict(): ReactNode {
     >
       <button
         type="button"
-        className="bar-verdict button fixed"
+        className="bar-verdict button flex-none"
         data-kind="quiet"
         data-state={isSplit ? "split" : state}
         data-stacked={isSplit && level >= COLLAPSE_LEVEL.twoLines ? "" : undefined}

@@ -67,7 +67,7 @@ export function ViewItems(): ReactNode {
       <CheckItem checked={showsProtocolMarks} onChange={marks.perform}>
         {marks.name}
       </CheckItem>
-      <Menu.Group className="rows halves gap-0" aria-label="Panels">
+      <Menu.Group className="stack two-columns gap-0" aria-label="Panels">
         <ActionItems ids={PANEL_ACTION_IDS} />
       </Menu.Group>
       <Menu.Separator className="menu-line" />

@@ -54,7 +54,7 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
     <>
       {cause === undefined ? null : <p>{cause}</p>}
       {answer[list].length === 0 ? null : (
-        <ol className="scrolls dialog-rows rows gap-0" aria-label="Writes, newest first">
+        <ol className="overflow-auto dialog-rows stack gap-0" aria-label="Writes, newest first">
           {list === "lost"
             ? answer.lost.map((write) => (
                 <LostWriteRow key={`${write.shard} ${write.ended.sequence}`} write={write} onLeave={onLeave} />
@@ -97,7 +97,7 @@ export function WriteListDialog({ list }: { readonly list: WriteListName }) {
         />
       )}
       {isWithheld || counts[list] === 0 ? null : <Writes list={list} onLeave={leave} />}
-      <div className="last">
+      <div className="push-right">
         <Button onClick={() => openDialog({ kind: "verdicts" })}>Show the guarantees</Button>
       </div>
     </DialogFrame>

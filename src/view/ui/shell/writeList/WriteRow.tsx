@@ -48,13 +48,13 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
     services.store.getState().notify(`${label}: ${text}.`);
   };
   return (
-    <li className="line-above pad-y-1 pad-x-1">
-      <div className="row apart">
-        <p className="strong breaks">{text}</p>
+    <li className="border-above pad-y-1 pad-x-1">
+      <div className="row justify-between">
+        <p className="strong wrap-anywhere">{text}</p>
         {canExplain ? (
           <button
             type="button"
-            className="link-button target fixed"
+            className="link-button tap-target flex-none"
             aria-label={`Why? ${outcome}: ${text}`}
             onClick={explain}
           >
@@ -72,7 +72,7 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
             <button
               key={label}
               type="button"
-              className="link-button target"
+              className="link-button tap-target"
               aria-label={`${label}: ${text}. Go to this moment`}
               onClick={() => void showMoment(moment, label)}
             >

@@ -45,14 +45,14 @@ export function CatalogTabs({ rows, value, onChoose }: FilterProps<CatalogTab>) 
           type="button"
           role="tab"
           id={`catalog-tab-${tab}`}
-          className="segmented-choice inverts to-middle"
+          className="segmented-choice inverts text-centre"
           aria-selected={tab === value}
           aria-controls="catalog-panel"
           data-chosen={tab === value ? "" : undefined}
           tabIndex={tab === value ? 0 : -1}
           onClick={() => onChoose(tab)}
         >
-          {label} {tab === "all" ? null : <span className="small digits">{filterByTab(rows, tab).length}</span>}
+          {label} {tab === "all" ? null : <span className="small tabular-nums">{filterByTab(rows, tab).length}</span>}
         </button>
       ))}
     </div>
@@ -78,13 +78,13 @@ export function CatalogParts({ rows, value, onChoose }: FilterProps<CatalogScope
         <button
           key={scope}
           type="button"
-          className="catalog-part row round target pad-x-2 inverts"
+          className="catalog-part row rounded tap-target pad-x-2 inverts"
           data-scope={scope}
           aria-pressed={scope === value}
           onClick={() => onChoose(scope)}
         >
-          {typeof scope === "number" ? <span className="digits">{scope}</span> : null} {label}{" "}
-          <span className="small digits unbroken last">{note}</span>
+          {typeof scope === "number" ? <span className="tabular-nums">{scope}</span> : null} {label}{" "}
+          <span className="small tabular-nums nowrap push-right">{note}</span>
         </button>
       ))}
     </nav>

@@ -12,12 +12,12 @@ import { startCatalogEntry } from "./startCatalogEntry.ts";
 function RowSummary({ row: { summary, details, result }, id }: { readonly row: CatalogRow; readonly id: string }) {
   if (details === undefined)
     return (
-      <p className="catalog-summary quiet" id={id}>
+      <p className="catalog-summary muted" id={id}>
         {summary} {result === undefined ? null : <span className="note strong">{result}</span>}
       </p>
     );
   return (
-    <details className="catalog-summary quiet">
+    <details className="catalog-summary muted">
       <summary id={id}>{summary}</summary>
       {details.map((paragraph) => (
         <p key={paragraph} className="pad-y-1">
@@ -46,20 +46,20 @@ function CatalogItem({ row, startRef }: CatalogItemProps) {
     startCatalogEntry(services, row, isPresenting);
   };
   return (
-    <li className="catalog-row line-above" aria-current={isOpen ? "true" : undefined}>
-      <span className="catalog-number faint digits to-right">{formatEntryNumber(row)}</span>
+    <li className="catalog-row border-above" aria-current={isOpen ? "true" : undefined}>
+      <span className="catalog-number faint tabular-nums text-right">{formatEntryNumber(row)}</span>
       <div className="catalog-text row wrap">
         <h4 className="catalog-title strong">{row.title}</h4>
         <RowSummary row={row} id={summaryId} />
       </div>
       {row.isDone ? (
-        <span className="catalog-tick rows centre relative">
+        <span className="catalog-tick stack place-centre relative">
           <Check size={12} strokeWidth={3.5} aria-hidden="true" />
-          <span className="only-read">done</span>
+          <span className="sr-only">done</span>
         </span>
       ) : null}
       <div className="catalog-actions row gap-1">
-        <span className="note unbroken pad-x-1">{row.length}</span>
+        <span className="note nowrap pad-x-1">{row.length}</span>
         <Button
           ref={startRef}
           className="catalog-start"

@@ -15,7 +15,7 @@ function NearestLesson({ lesson }: { readonly lesson: CatalogEntry }): ReactElem
   };
   return (
     <dd className="row wrap pad-y-1">
-      <span className="quiet">Nearest lesson: {lesson.title}</span>
+      <span className="muted">Nearest lesson: {lesson.title}</span>
       <Button aria-label={`${label}: ${lesson.title}`} onClick={start}>
         {label}
       </Button>
@@ -26,7 +26,7 @@ function NearestLesson({ lesson }: { readonly lesson: CatalogEntry }): ReactElem
 /** Glossary terms in a dialog. Starting a term's nearest lesson closes the dialog. */
 export function DefinitionList({ rows }: { readonly rows: readonly GlossaryRow[] }): ReactElement {
   return (
-    <dl className="rows gap-3 pad-x-1">
+    <dl className="stack gap-3 pad-x-1">
       {rows.map(({ title, description, lesson }) => (
         <div key={title}>
           <dt className="strong">{title}</dt>

@@ -13,7 +13,7 @@ export function GlossaryMatches({ query }: { readonly query: string }): ReactEle
   if (rows.length === 0) return null;
   return (
     <section aria-labelledby="catalog-glossary">
-      <h3 className="catalog-heading bold line-below" id="catalog-glossary">
+      <h3 className="catalog-heading bold border-below" id="catalog-glossary">
         Glossary
       </h3>
       <div className="pad-y-2">

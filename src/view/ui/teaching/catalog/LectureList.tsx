@@ -26,17 +26,17 @@ function LectureItem({ lecture }: { readonly lecture: SuggestedLecture }): React
     services.store.getState().startPresenting();
   };
   return (
-    <li className="catalog-lecture line-above">
+    <li className="catalog-lecture border-above">
       <div className="row gap-1">
         <div className="catalog-text row wrap grow">
           <h4 className="catalog-title strong">{title}</h4>
-          <p className="catalog-summary quiet">
+          <p className="catalog-summary muted">
             {prerequisites === undefined
               ? "Students need no preparation."
               : `Students should know about ${prerequisites}.`}
           </p>
         </div>
-        <span className="note unbroken pad-x-1">{schedule.at(-1)?.endMinute} min</span>
+        <span className="note nowrap pad-x-1">{schedule.at(-1)?.endMinute} min</span>
         <Button aria-label={`Start the lecture: ${title}`} onClick={() => startAt(lessons[0])}>
           Start
         </Button>

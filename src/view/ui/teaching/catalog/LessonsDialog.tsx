@@ -77,12 +77,12 @@ export function LessonsDialog() {
       returnsFocus={() => store.getState().loadingScenario === undefined}
     >
       <div className="catalog">
-        <label className="catalog-search row box ringed target pad-x-2">
-          <Search className="fixed faint" size={16} aria-hidden="true" />
+        <label className="catalog-search row box focus-ring tap-target pad-x-2">
+          <Search className="flex-none faint" size={16} aria-hidden="true" />
           <input
             ref={searchField}
             type="search"
-            className="bare grow narrow ink"
+            className="unstyled grow min-w-0 text-main"
             aria-label="Search by topic"
             placeholder="Search: quorum, CAP, Raft, sharding…"
             autoComplete="off"
@@ -109,13 +109,15 @@ export function LessonsDialog() {
         <div
           ref={panel}
           id="catalog-panel"
-          className="catalog-panel scroller relative"
+          className="catalog-panel scroll-y relative"
           role="tabpanel"
           aria-labelledby={`catalog-tab-${tab}`}
           onKeyDown={redirectTyping}
         >
           <p
-            className={tabRows.length === 0 && listsCatalogRows(scope) ? "catalog-heading quiet breaks" : "only-read"}
+            className={
+              tabRows.length === 0 && listsCatalogRows(scope) ? "catalog-heading muted wrap-anywhere" : "sr-only"
+            }
             role="status"
           >
             {describeResults(tabRows.length, filter)}

@@ -29,7 +29,7 @@ function PartSummary({ part, lessons }: { readonly part: CatalogPart; readonly l
           <p key={name}>
             {number} <b className="study-title">{title}.</b>{" "}
             {lessons.find((scenario) => scenario.name === name)?.lesson.metadata.takeHome}{" "}
-            <b className="unbroken">{FORMULAS[name]}</b>
+            <b className="nowrap">{FORMULAS[name]}</b>
           </p>
         ))}
     </section>

@@ -41,7 +41,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
     .filter(({ title, description }) => matchesQuery({ title, description, synonyms: [] }, query));
   if (query !== "" && matches.length === 0) return null;
   return (
-    <section className="rows" aria-labelledby="own-lessons">
+    <section className="stack" aria-labelledby="own-lessons">
       <h3 className="catalog-heading bold" id="own-lessons">
         My lessons
       </h3>
@@ -50,10 +50,10 @@ export function UserLessonList({ query }: { readonly query: string }) {
           To write a lesson, pause any run and choose Run, then “Add a scene” from the menu.
         </p>
       ) : null}
-      <ul className="rows">
+      <ul className="stack">
         {matches.map(({ lesson, title, description }) => (
           <li key={lesson.id} className="row frame wrap pad-y-2 pad-x-3">
-            <div className="spreads narrow">
+            <div className="grow-wide min-w-0">
               <h4 className="bold balanced">{title}</h4>
               <p className="note">{description}</p>
             </div>

@@ -12,7 +12,7 @@ export function RemedyButtons({ isCompact = false }: { readonly isCompact?: bool
   const config = useView((state) => state.config);
   if (config === undefined) return null;
   return (
-    <div className={isCompact ? "row wrap" : "rows"}>
+    <div className={isCompact ? "row wrap" : "stack"}>
       {OVERLOAD_REMEDIES.map(({ label, term, isOn, createCommand }) => {
         const Icon = isOn(config) ? SquareCheck : Square;
         const toggle = async () => {
@@ -22,11 +22,11 @@ export function RemedyButtons({ isCompact = false }: { readonly isCompact?: bool
         return (
           <Button
             key={term}
-            className={isCompact ? "grow unbroken" : "overload-cure"}
+            className={isCompact ? "grow nowrap" : "overload-cure"}
             aria-pressed={isOn(config)}
             onClick={() => void notifyOnError(services, toggle)}
           >
-            {isCompact && !isOn(config) ? null : <Icon className="fixed" size="1em" aria-hidden="true" />}
+            {isCompact && !isOn(config) ? null : <Icon className="flex-none" size="1em" aria-hidden="true" />}
             {isCompact ? term : label}
           </Button>
         );

@@ -7,7 +7,7 @@ export function RecoveryButtons() {
   return (
     <>
       {stoppedVoter === undefined ? null : <FaultButton replica={stoppedVoter} />}
-      <div className="wide">
+      <div className="full-width">
         <RemedyButtons isCompact />
       </div>
     </>

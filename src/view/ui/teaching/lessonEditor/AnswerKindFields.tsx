@@ -30,15 +30,15 @@ export function MultipleChoiceFields({ question, onAsk }: KindProps<"choose">) {
   };
   const add = () => onAsk({ ...question, choices: [...choices, { say: "", is: UNBOUNDED_RANGE }] });
   return (
-    <fieldset className="rows gap-3">
-      <legend className="small quiet">Choices (each is correct between its minimum and maximum)</legend>
+    <fieldset className="stack gap-3">
+      <legend className="small muted">Choices (each is correct between its minimum and maximum)</legend>
       {choices.map(({ say, is }, index) => {
         const number = index + 1;
         return (
           // The key changes with the number of choices, so that no field keeps the text of a removed one.
-          <div className="rows gap-1" key={`${choices.length}-${number}`}>
+          <div className="stack gap-1" key={`${choices.length}-${number}`}>
             <TextField label={`Choice ${number}`} value={say} onText={(text) => change(index, { say: text, is })} />
-            <div className="line ends">
+            <div className="flex items-end">
               <RangeBoundField
                 label={`Minimum ${number}`}
                 value={is.low}
@@ -51,7 +51,7 @@ export function MultipleChoiceFields({ question, onAsk }: KindProps<"choose">) {
                 emptyValue={UNBOUNDED_RANGE.high}
                 onValue={(high) => change(index, { say, is: { ...is, high } })}
               />
-              <label className="row gap-1 target">
+              <label className="row gap-1 tap-target">
                 <input
                   type="radio"
                   name={group}
@@ -59,7 +59,7 @@ export function MultipleChoiceFields({ question, onAsk }: KindProps<"choose">) {
                   onChange={() => onAsk({ ...question, tempting: index })}
                 />
                 <span>
-                  tempting<span className="only-read">: choice {number}</span>
+                  tempting<span className="sr-only">: choice {number}</span>
                 </span>
               </label>
               {choices.length > MIN_CHOICES ? (
@@ -106,7 +106,7 @@ export function NumericAnswerFields({ question, onAsk }: KindProps<"number">) {
     return onAsk({ ...question, scale: next });
   };
   return (
-    <div className="columns rows gap-3 ends">
+    <div className="auto-columns stack gap-3 items-end">
       <NumberField range={range("Scale from")} value={scale.low} onValue={(low) => changeScale({ ...scale, low })} />
       <NumberField range={range("Scale to")} value={scale.high} onValue={(high) => changeScale({ ...scale, high })} />
       <NumberField

@@ -20,7 +20,7 @@ export function CurveFields({ question, plannedScene, onAsk }: CurveFieldsProps)
   const { at, answer } = plannedScene ?? {};
   return (
     <>
-      <div className="columns rows gap-3 ends">
+      <div className="auto-columns stack gap-3 items-end">
         <NumberField
           range={{ label: "Top of the scale", unit, min: 0.001, max: MAX_VALUE }}
           value={highest}
@@ -34,7 +34,7 @@ export function CurveFields({ question, plannedScene, onAsk }: CurveFieldsProps)
       </div>
       {at === undefined || answer === undefined ? null : (
         <div>
-          <p className="small quiet">Common wrong curve</p>
+          <p className="small muted">Common wrong curve</p>
           <div className="lesson-field relative">
             <CurveField
               question={{ ...question, words: "Common wrong curve." }}

@@ -41,7 +41,7 @@ function MetadataForm({ lesson, onChange }: LessonProps) {
   const minutes = (value: number) =>
     Number.isInteger(value) ? setFacts({ minutes: value }) : "Enter a whole number of minutes.";
   return (
-    <section className="rows gap-3" aria-label="Lesson details">
+    <section className="stack gap-3" aria-label="Lesson details">
       <h3 className="bold">Lesson details</h3>
       <TextField label="Title" value={title} onText={(text) => onChange({ ...lesson, title: text })} />
       <TextField
@@ -112,7 +112,7 @@ function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
       {address === undefined ? null : address.length > MAX_LINK_LENGTH ? (
         <FieldError>This lesson is too long for a link. Download the file instead.</FieldError>
       ) : (
-        <div className="wide" ref={intoView}>
+        <div className="full-width" ref={intoView}>
           <LinkField address={address} />
         </div>
       )}
@@ -130,7 +130,7 @@ function ProblemList({ lesson, problems }: Pick<LessonProps, "lesson"> & { reado
       {missing.length === 0 ? null : (
         <details>
           <summary>Still missing: {missing.length}</summary>
-          <ul className="points">
+          <ul className="bullet-list">
             {missing.map((point) => (
               <li key={point}>{point}</li>
             ))}
@@ -186,7 +186,7 @@ function Editor({ lesson, onChange }: LessonProps) {
       focus={sentence}
     >
       <ReplaceRunPrompt lesson={lesson} onChange={onChange} />
-      <div className="editor rows one-column gap-4 tops">
+      <div className="editor stack one-column gap-4 items-start">
         {scene === undefined ? <p>The lesson has no scenes yet.</p> : null}
         <SceneList lesson={lesson} plan={plan} onChange={onChange} />
         {scene === undefined ? null : (

@@ -67,7 +67,7 @@ function OutcomeFields({ at, until, awaited, onUntil }: OutcomeProps) {
   const isKnown = awaitedEvent === undefined || awaited.some(({ next }) => next === awaitedEvent);
   const missing = isKnown ? [] : [{ value: awaitedEvent, label: EVENT_LABELS[awaitedEvent] }];
   return (
-    <div className="columns rows gap-3 ends">
+    <div className="auto-columns stack gap-3 items-end">
       <SelectField
         label="Reveal the answer"
         value={awaitedEvent ?? "later"}
@@ -119,8 +119,8 @@ function RunAnswer({ question, plannedScene }: Pick<QuestionFieldsProps, "questi
         </p>
       )}
       {faults.map((fault) => (
-        <p className="line strong" key={fault}>
-          <TriangleAlert className="sign" size={16} aria-hidden="true" />
+        <p className="flex strong" key={fault}>
+          <TriangleAlert className="line-icon" size={16} aria-hidden="true" />
           <span>Needs fixing: {fault}.</span>
         </p>
       ))}
@@ -231,7 +231,7 @@ export function QuestionForm({ lesson, scene, plannedScene, onAsk }: QuestionFor
     });
   };
   return (
-    <fieldset className="pad-y-3 rows gap-3 line-above">
+    <fieldset className="pad-y-3 stack gap-3 border-above">
       <legend className="bold">Question</legend>
       <OutcomeFields
         at={at}

@@ -33,7 +33,7 @@ export function SceneForm({ lesson, scene, plannedScene, focus, onScene }: Scene
   const replicas = replicaIds(lesson.inputs.config.cluster.replicaCount);
   const speed = String(scene.speed);
   return (
-    <section className="editor-one rows gap-3" aria-label={`Scene ${number}`}>
+    <section className="editor-one stack gap-3" aria-label={`Scene ${number}`}>
       <h3 className="bold">Scene {number}</h3>
       <TextField
         label="Sentence"
@@ -49,7 +49,7 @@ export function SceneForm({ lesson, scene, plannedScene, focus, onScene }: Scene
           onValue={(value) => onScene(retimeScene(scene, at, seconds(value)))}
         />
       )}
-      <div className="columns rows gap-3 ends">
+      <div className="auto-columns stack gap-3 items-end">
         <SelectField
           label="Replica to highlight"
           value={scene.look === undefined ? "none" : nameOf(scene.look)}

@@ -28,7 +28,7 @@ export function SceneList({ lesson, plan, onChange }: SceneListProps) {
     onChange(withoutScene(lesson, index));
   };
   return (
-    <ol className="rows" aria-label="Scenes" ref={list} tabIndex={-1}>
+    <ol className="stack" aria-label="Scenes" ref={list} tabIndex={-1}>
       {lesson.scenes.map((scene, index) => {
         const number = index + 1;
         const plannedScene = plan?.[index];
@@ -36,15 +36,15 @@ export function SceneList({ lesson, plan, onChange }: SceneListProps) {
           <li key={number} className={`row gap-0 ${index === lesson.place ? "box" : "frame"}`}>
             <button
               type="button"
-              className="grow narrow rows gap-0 pad-y-1 pad-x-2"
+              className="grow min-w-0 stack gap-0 pad-y-1 pad-x-2"
               aria-current={index === lesson.place ? "true" : undefined}
               onClick={() => onChange({ ...lesson, place: index })}
             >
-              <span className="small quiet">
+              <span className="small muted">
                 {number}. {plannedScene?.at === undefined ? "…" : formatClock(plannedScene.at)},{" "}
                 {summarizeScene(scene, plannedScene)}
               </span>
-              <span className="one-line">{scene.say === "" ? "no sentence yet" : scene.say}</span>
+              <span className="truncate">{scene.say === "" ? "no sentence yet" : scene.say}</span>
             </button>
             <IconButton
               name={`Move scene ${number} earlier`}

@@ -55,7 +55,7 @@ function GuessField({ question, reason, cluster, onReason }: OneProps) {
   const setRange = (range: NumberRange) => onReason({ ...reason, guesses: range });
   if (question.kind === "number") {
     return (
-      <div className="columns rows gap-3 ends">
+      <div className="auto-columns stack gap-3 items-end">
         <RangeBoundField
           label="Guesses from"
           value={guesses.low}
@@ -118,7 +118,7 @@ function ReasonFields(props: OneProps) {
           })
         }
       />
-      <div className="columns rows gap-3 ends">
+      <div className="auto-columns stack gap-3 items-end">
         <ActionSelectors
           label="Action that tests the guess"
           actions={trial?.actions ?? []}
@@ -158,11 +158,11 @@ export function WrongAnswerFields({ question, cluster, check, onAsk }: WrongAnsw
     <>
       {wrong.map((reason, index) => (
         <fieldset
-          className="rows gap-3"
+          className="stack gap-3"
           // The key changes with the number of explanations, so that no field keeps the text of a removed one.
           key={`${wrong.length}-${index + 1}`}
         >
-          <legend className="small quiet">
+          <legend className="small muted">
             Wrong answer {index + 1}
             <DeleteButton
               itemName={`wrong answer ${index + 1}`}

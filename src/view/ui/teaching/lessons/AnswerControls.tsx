@@ -19,7 +19,7 @@ interface ChoiceButtonProps {
 /** A large button that shows its keyboard shortcut. Used for answers and for sandbox actions. */
 export function ChoiceButton({ shortcut, label, onChoose }: ChoiceButtonProps) {
   return (
-    <button type="button" className="lesson-choice row strong ink box large target" onClick={onChoose}>
+    <button type="button" className="lesson-choice row strong text-main box large tap-target" onClick={onChoose}>
       <kbd>{shortcut}</kbd>
       <span>{label}</span>
     </button>
@@ -35,7 +35,7 @@ function Buttons({ question }: { readonly question: Extract<SceneQuestion, { kin
       ? question.choices.map(({ say }, index) => ({ digit: index + 1, say, guess: index }))
       : [...replicas, { digit: 0, say: "nobody", guess: 0 }];
   return (
-    <div className="line wrap" role="group" aria-label={question.words}>
+    <div className="flex wrap" role="group" aria-label={question.words}>
       {options.map(({ digit, say, guess }) => (
         <ChoiceButton key={digit} shortcut={digit} label={say} onChoose={() => answerLessonQuestion(services, guess)} />
       ))}
@@ -51,7 +51,7 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
   const [value, setValue] = useState(low + step * Math.round((high - low) / 2 / step));
   return (
     <form
-      className="rows gap-3"
+      className="stack gap-3"
       onSubmit={(event) => {
         event.preventDefault();
         answerLessonQuestion(services, value);
@@ -61,7 +61,7 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
         {/* The button names the unit. Here it would leave no space for the slider on a phone. */}
         {low}
         <input
-          className="grow narrow target"
+          className="grow min-w-0 tap-target"
           type="range"
           aria-label={question.words}
           aria-valuetext={formatGuess(question, value)}
@@ -79,7 +79,7 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
         />
         {high}
       </div>
-      <Button type="submit" className="large lesson-next at-start" kind="main">
+      <Button type="submit" className="large lesson-next self-start" kind="main">
         Guess {formatGuess(question, value)}{" "}
         <span aria-hidden="true">
           <kbd>↵</kbd>

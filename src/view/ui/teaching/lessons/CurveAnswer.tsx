@@ -26,7 +26,7 @@ function FieldFrame({ question, lane, children }: FieldFrameProps) {
   const middle = (toSeconds(from) + toSeconds(to)) / 2;
   return (
     <div>
-      <p className="apart quiet line gap-0" aria-hidden="true">
+      <p className="justify-between muted flex gap-0" aria-hidden="true">
         <span>
           {highest} {curveUnit(question)}
         </span>
@@ -35,7 +35,7 @@ function FieldFrame({ question, lane, children }: FieldFrameProps) {
         </span>
       </p>
       <div className="lesson-field relative">{children}</div>
-      <p className="apart quiet line gap-0" aria-hidden="true">
+      <p className="justify-between muted flex gap-0" aria-hidden="true">
         <span>{toSeconds(from)} s</span>
         <span>{middle} s</span>
         <span>{toSeconds(to)} s</span>
@@ -69,9 +69,9 @@ export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
   const sketch = useView(getDrawnCurve);
   if (lane === undefined) return null;
   return (
-    <div className="rows">
+    <div className="stack">
       <FieldFrame question={question} lane={lane}>
-        {sketch === undefined ? <p className="cover rows centre large strong">Draw here</p> : null}
+        {sketch === undefined ? <p className="fill-parent stack place-centre large strong">Draw here</p> : null}
         <CurveField
           question={question}
           from={lane.from}
@@ -82,7 +82,7 @@ export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
         />
       </FieldFrame>
       <Button
-        className="large lesson-next at-start"
+        className="large lesson-next self-start"
         kind="main"
         disabled={sketch === undefined}
         onClick={() => submitCurve(services)}
@@ -118,7 +118,7 @@ export function CurveOutcome({ question, truth, sketch }: CurveOutcomeProps) {
   if (lane === undefined) return null;
   const caption = sketch === undefined ? "The actual curve." : describeLargestError(question, truth, sketch, lane);
   return (
-    <figure className="rows">
+    <figure className="stack">
       <FieldFrame question={question} lane={lane}>
         <CurvePlot
           guess={sketch === undefined ? "" : curvePath(sketch, lane.highest)}
@@ -128,7 +128,7 @@ export function CurveOutcome({ question, truth, sketch }: CurveOutcomeProps) {
       </FieldFrame>
       <figcaption>
         {sketch === undefined ? null : (
-          <span className="quiet">The line is your guess. The shaded curve is the result. </span>
+          <span className="muted">The line is your guess. The shaded curve is the result. </span>
         )}
         {caption}
       </figcaption>

@@ -70,7 +70,7 @@ export function CurveField({ question, from, to, points: drawn, onDraw, onDone }
   };
   return (
     <div
-      className="curve cover"
+      className="curve fill-parent"
       role="group"
       aria-label={`${question.words} From ${formatHandleTime(0)} to ${formatHandleTime(CURVE_HANDLE_COUNT - 1)}`}
       aria-description={`Up and Down move a handle, Tab goes to the next one${onDone === undefined ? "" : ", Enter submits the curve"}.`}

@@ -13,7 +13,7 @@ export function CurvePlot({ guess, truth = "", name }: CurvePlotProps) {
   const line = { strokeWidth: 3, vectorEffect: "non-scaling-stroke" } as const;
   return (
     <svg
-      className="relative block wide tall"
+      className="relative block full-width full-height"
       viewBox={`0 0 ${CURVE_VIEW_BOX.width} ${CURVE_VIEW_BOX.height}`}
       preserveAspectRatio="none"
       role="img"

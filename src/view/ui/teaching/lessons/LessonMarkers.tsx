@@ -115,7 +115,7 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
       {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, label, isCorrect, box }) => (
         <span
           key={replica}
-          className="lesson-pin inverts medium strong unbroken ink box"
+          className="lesson-pin inverts medium strong nowrap text-main box"
           data-right={isCorrect ? "" : undefined}
           style={toCssPosition(centreOf(box))}
         >

@@ -124,17 +124,17 @@ export function LessonHeading({
 }: StepText & { readonly verdict?: string }) {
   const isLongText = title.length > LONG_TITLE_CHARS || premise.length + title.length > LONG_QUESTION_CHARS;
   return (
-    <div className="rows" role="status">
-      {verdict === "" ? null : <p className="only-read">{verdict}</p>}
+    <div className="stack" role="status">
+      {verdict === "" ? null : <p className="sr-only">{verdict}</p>}
       {premise === "" ? null : (
-        <p className="lesson-premise large ink">
+        <p className="lesson-premise large text-main">
           <UnbrokenText text={premise} />
         </p>
       )}
       <h2 className="lesson-title bold balanced" data-long={isLongText ? "" : undefined}>
         <UnbrokenText text={title} />
       </h2>
-      {detail === "" ? null : <p className="large quiet balanced">{detail}</p>}
+      {detail === "" ? null : <p className="large muted balanced">{detail}</p>}
       {correction === "" ? null : (
         <p className="lesson-correction">
           <UnbrokenText text={correction} />

@@ -47,13 +47,13 @@ export function LessonPanel({
     if (text.current !== null) text.current.scrollTop = 0;
   }, [stepKey]);
   return (
-    <section className="lesson column breaks tall low" aria-label={name} data-step={step}>
-      <div className="row gap-1 fixed target">{head}</div>
-      <div className="lesson-narration scroller rows gap-3" ref={text}>
+    <section className="lesson column wrap-anywhere full-height min-h-0" aria-label={name} data-step={step}>
+      <div className="row gap-1 flex-none tap-target">{head}</div>
+      <div className="lesson-narration scroll-y stack gap-3" ref={text}>
         {narration}
         <span className="lesson-end" ref={end} />
       </div>
-      <div className="lesson-actions rows gap-3 fixed" data-more={isOutOfView ? "" : undefined}>
+      <div className="lesson-actions stack gap-3 flex-none" data-more={isOutOfView ? "" : undefined}>
         {children}
       </div>
     </section>

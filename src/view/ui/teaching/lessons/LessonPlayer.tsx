@@ -52,12 +52,12 @@ function LessonHeader({ progress }: { readonly progress: LessonProgress }) {
   const positionText = progress.step === "over" ? "The end" : `scene ${progress.sceneIndex + 1} of ${scenes.length}`;
   return (
     <>
-      <p className="gap-1 line grow">
-        <span className="only-read">{positionText}</span>
+      <p className="gap-1 flex grow">
+        <span className="sr-only">{positionText}</span>
         {scenes.map((scene, index) => (
           <span
             key={`${index} ${scene.say}`}
-            className="lesson-dot grow round"
+            className="lesson-dot grow rounded"
             aria-hidden="true"
             data-done={index <= progress.sceneIndex ? "" : undefined}
           />
@@ -184,7 +184,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
     <>
       {" "}
       <WhatIfAnswer
-        className="rows gap-3"
+        className="stack gap-3"
         title="lesson-title what-if-title bold balanced"
         detail="large quiet balanced"
       >

@@ -171,16 +171,16 @@ function ResultsTable({ source, text, rows }: ResultsTableProps) {
     .filter(({ mistake }, index) => index < (mistake === "" ? DEFAULT_ROWS : MAX_ROWS));
   const hiddenCount = rows.length - shownRows.length;
   return (
-    <table className="lesson-found medium facts wide">
-      <caption className="quiet">{text === "" ? source : `${source}: “${text}”`}</caption>
+    <table className="lesson-found medium data-table full-width">
+      <caption className="muted">{text === "" ? source : `${source}: “${text}”`}</caption>
       <tbody>
         {shownRows.map(({ name, isShown, price, mistake }) => (
           <tr key={`${name} ${mistake}`} className={mistake === "" ? undefined : "bold"}>
-            <th scope="row" className={mistake === "" ? "one-line wide plain" : "one-line wide"}>
+            <th scope="row" className={mistake === "" ? "truncate full-width regular" : "truncate full-width"}>
               {isShown ? name : <del>{name}</del>}
             </th>
-            <td className="unbroken">{price}</td>
-            <td className={mistake.length > MAX_NOWRAP_CHARS ? undefined : "unbroken"}>{mistake}</td>
+            <td className="nowrap">{price}</td>
+            <td className={mistake.length > MAX_NOWRAP_CHARS ? undefined : "nowrap"}>{mistake}</td>
           </tr>
         ))}
         {hiddenCount === 0 ? null : (

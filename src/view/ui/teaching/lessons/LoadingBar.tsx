@@ -4,5 +4,5 @@ import { useView } from "../../shared/hooks/appContext.ts";
 
 /** Shows that a lesson or a replay is being computed. The worker does not report how far it has got. */
 export function LoadingBar(): ReactNode {
-  return useView(isLessonLoading) ? <progress className="wide block" aria-label="Computing the run" /> : null;
+  return useView(isLessonLoading) ? <progress className="full-width block" aria-label="Computing the run" /> : null;
 }

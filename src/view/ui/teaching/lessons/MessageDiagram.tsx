@@ -188,7 +188,7 @@ function Diagram({ sequence }: { readonly sequence: MessageSequence }) {
         {members.map((member) => (
           <p key={member} className="message-diagram-name" data-looked={member === highlighted ? "" : undefined}>
             <b className="bold">{memberName(member)}</b>{" "}
-            <span className="quiet">{cluster && regionOf(member, cluster)}</span> <MemberWhatIfValues member={member} />
+            <span className="muted">{cluster && regionOf(member, cluster)}</span> <MemberWhatIfValues member={member} />
           </p>
         ))}
       </div>
@@ -262,9 +262,9 @@ export default function MessageDiagram() {
   useReportViewReady(result !== undefined);
   if (result === undefined) return null;
   return (
-    <section className="message-diagram rows" aria-label="Messages over time">
+    <section className="message-diagram stack" aria-label="Messages over time">
       {result.sequence === undefined ? (
-        <p className="centre rows quiet">There has been no write or failover since the last scene.</p>
+        <p className="place-centre stack muted">There has been no write or failover since the last scene.</p>
       ) : (
         <Diagram sequence={result.sequence} />
       )}

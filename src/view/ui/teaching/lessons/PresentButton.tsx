@@ -12,13 +12,13 @@ export function PresentButton() {
   if (useMediaQuery(PHONE_VIEWPORT) || isPresenting || isEmbedded()) return null;
   return (
     <Button
-      className="fixed"
+      className="flex-none"
       kind="quiet"
       title="Present to a class (F)"
       onClick={() => store.getState().startPresenting()}
     >
       <Presentation size={18} aria-hidden="true" />
-      Present<span className="only-read"> to a class</span> <kbd>F</kbd>
+      Present<span className="sr-only"> to a class</span> <kbd>F</kbd>
     </Button>
   );
 }

@@ -57,7 +57,7 @@ function listAnswers({ question, truth, guess }: OutcomeProps): readonly Answer[
 
 function Results(props: OutcomeProps) {
   return (
-    <ul className="lesson-results line wrap" aria-label="Answers">
+    <ul className="lesson-results flex wrap" aria-label="Answers">
       {listAnswers(props).map(({ label, isCorrect, isUserGuess }) => (
         <li
           key={`${label} ${isUserGuess}`}

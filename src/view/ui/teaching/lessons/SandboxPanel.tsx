@@ -41,7 +41,7 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
     return usesWriteQuorum(cluster) ? (
       <button
         type="button"
-        className="lesson-step box rows centre"
+        className="lesson-step box stack place-centre"
         aria-label={name}
         {...ariaButtonProps(canStep, () => void SANDBOX_ACTIONS[key](services))}
       >
@@ -50,10 +50,10 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
     ) : null;
   };
   return (
-    <fieldset className="lesson-quorum row strong ink frame target">
-      <legend className="only-read">Write quorum</legend>
+    <fieldset className="lesson-quorum row strong text-main frame tap-target">
+      <legend className="sr-only">Write quorum</legend>
       {step("-", "Decrease the write quorum", quorumSize - 1)}
-      <output className="grow to-middle unbroken">
+      <output className="grow text-centre nowrap">
         {hasController(cluster) ? "In sync: up to" : "Write quorum:"} {quorumSize} of {cluster.replicaCount}
       </output>
       {step("+", "Increase the write quorum", quorumSize + 1)}
@@ -75,7 +75,7 @@ export function SandboxButtons() {
   const partitionLabel = isPartitioned ? "Heal the network" : name && `Isolate ${name}`;
   const mode = cluster && getNextMode(cluster.mode);
   return (
-    <div className="sandbox-controls line wrap" role="group" aria-label="What if">
+    <div className="sandbox-controls flex wrap" role="group" aria-label="What if">
       {name === undefined ? null : choice("k", `Kill ${name}`)}
       {partitionLabel === undefined ? null : choice("d", partitionLabel)}
       {showsLoad ? <RecoveryButtons /> : null}
@@ -116,7 +116,7 @@ export function SandboxPanel() {
   return (
     <LessonPanel
       name="What if"
-      head={<p className="quiet">Changes here do not affect the lesson</p>}
+      head={<p className="muted">Changes here do not affect the lesson</p>}
       narration={
         <>
           <LessonHeading title={title} detail={more} />

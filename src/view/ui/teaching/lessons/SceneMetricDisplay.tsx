@@ -59,8 +59,8 @@ export function SceneMetricDisplay() {
   const text = useView((state) => (figure === undefined ? "" : formatMetricValue(state, frames.latest, figure)));
   if (figure === undefined || text === "") return null;
   return (
-    <p className="lesson-figure large quiet">
-      <strong className="ink bold">{text}</strong> {figure.label}
+    <p className="lesson-figure large muted">
+      <strong className="text-main bold">{text}</strong> {figure.label}
     </p>
   );
 }

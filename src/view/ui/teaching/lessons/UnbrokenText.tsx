@@ -8,7 +8,7 @@ export function UnbrokenText({ text }: { readonly text: string }) {
     index % 2 === 0 ? (
       part
     ) : (
-      <span key={`${index} ${part}`} className="unbroken">
+      <span key={`${index} ${part}`} className="nowrap">
         {part}
       </span>
     ),

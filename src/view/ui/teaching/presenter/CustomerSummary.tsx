@@ -51,12 +51,12 @@ function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }
     <ul className="class-session-crowd-picture">
       {shops.map(({ name, phones, sees, price }) => (
         <li key={name}>
-          <p className="small unbroken digits">
+          <p className="small nowrap tabular-nums">
             {name}{" "}
-            <strong className={sees === "old" ? "flagged" : undefined}>
+            <strong className={sees === "old" ? "stale-value" : undefined}>
               {sees === "nothing" ? "no response" : price}
             </strong>
-            <span className="only-read">{`, ${plural(phones, "phone")}${sees === "old" ? " with a stale price" : ""}`}</span>
+            <span className="sr-only">{`, ${plural(phones, "phone")}${sees === "old" ? " with a stale price" : ""}`}</span>
           </p>
           <Phones states={Array.from({ length: phones }, () => sees)} maxPhones={maxPhones} shape={4} />
         </li>
@@ -95,16 +95,16 @@ export function CustomerSummary({ classSession }: { readonly classSession: Class
   const { sentence, detail, picture } = summarizeCustomers(customers, isMarked);
   const close = () => services.store.getState().withdrawSearchFromPhones();
   return (
-    <section className="class-session-crowd fixed" aria-label="Customers">
+    <section className="class-session-crowd flex-none" aria-label="Customers">
       <div className="class-session-crowd-words">
-        <p className="bold digits">{sentence}</p>
-        <p className="small quiet">{detail}</p>
+        <p className="bold tabular-nums">{sentence}</p>
+        <p className="small muted">{detail}</p>
       </div>
       {picture === "orders" && orders !== undefined ? <Orders {...orders} /> : <PhonesByClient shops={shops} />}
       <div className="class-session-crowd-steps">
         {hasStale || isMarked || isSent ? (
           <Button
-            className="unbroken"
+            className="nowrap"
             title={hasKeys ? `${classSession.tell} (O)` : undefined}
             onClick={() => handlePresenterInput(services, "tell")}
           >

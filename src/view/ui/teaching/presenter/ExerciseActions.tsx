@@ -2,7 +2,7 @@
 export function ExerciseActions({ actions }: { readonly actions: readonly string[] }) {
   if (actions.length === 0) return null;
   return (
-    <ul className="points rows gap-1 large digits" aria-label="Actions">
+    <ul className="bullet-list stack gap-1 large tabular-nums" aria-label="Actions">
       {actions.map((action) => (
         <li key={action}>{action}</li>
       ))}

@@ -53,7 +53,7 @@ function Legend({ exercise, marks }: { readonly exercise: ClassExercise; readonl
         <li key={action ?? "none"}>
           <Shape action={action} />
           <span className="grow">{say} </span>
-          <strong className="digits">
+          <strong className="tabular-nums">
             {marks.reduce((sum, { press, runs }) => sum + (press.action === action ? runs : 0), 0)}
           </strong>
         </li>
@@ -81,7 +81,7 @@ function Chart({ exercise }: { readonly exercise: ClassExercise }) {
     <section className="exercise-chart" aria-label="Exercise results">
       <p className="exercise-up bold">↑ {scheduled.measures[0]?.label}</p>
       <div className="exercise-field">
-        <div className="quiet digits" aria-hidden="true">
+        <div className="muted tabular-nums" aria-hidden="true">
           {yAxis.ticks.map((tick) => (
             <span key={tick} className="exercise-level" style={{ bottom: yAxis.positionOf(tick) }} data-tick={tick} />
           ))}
@@ -120,7 +120,7 @@ function Chart({ exercise }: { readonly exercise: ClassExercise }) {
       <p className="exercise-across bold">{scheduled.measures[1]?.label} →</p>
       <div className="exercise-side">
         <Legend exercise={exercise} marks={marks} />
-        <p className="exercise-caption quiet" aria-hidden="true">
+        <p className="exercise-caption muted" aria-hidden="true">
           {selectedMark === undefined
             ? "Select a mark to replay it. Larger marks represent more runs."
             : describeExerciseMark(scheduled, selectedMark)}

@@ -53,20 +53,20 @@ function Squares({ here, answered }: ClassSessionView) {
  */
 export function ResponseCount({ classSession }: { readonly classSession: ClassSessionView }) {
   const { address, here, answered, isDoorOpen, trouble, isPlaying } = classSession;
-  if (trouble !== "" && here === 0) return <p className="class-session-answering small warning fixed">{trouble}</p>;
+  if (trouble !== "" && here === 0) return <p className="class-session-answering small warning flex-none">{trouble}</p>;
   return (
-    <section className="class-session-answering row gap-3 fixed" aria-label="Phones">
-      {isDoorOpen && trouble === "" ? <JoinQrCode address={address} className="class-session-code fixed" /> : null}
-      <div className="rows gap-1 grow">
+    <section className="class-session-answering row gap-3 flex-none" aria-label="Phones">
+      {isDoorOpen && trouble === "" ? <JoinQrCode address={address} className="class-session-code flex-none" /> : null}
+      <div className="stack gap-1 grow">
         {here === 0 ? (
           <p className="medium bold">{isPlaying ? "Play" : "Answer"} by phone</p>
         ) : (
-          <p className="small digits unbroken">
+          <p className="small tabular-nums nowrap">
             <strong className="class-session-count">{answered}</strong> of {here} {isPlaying ? "submitted" : "answered"}
           </p>
         )}
         {trouble === "" && here > 0 ? <Squares {...classSession} /> : null}
-        <p className={trouble === "" ? "small breaks" : "small warning"}>
+        <p className={trouble === "" ? "small wrap-anywhere" : "small warning"}>
           {trouble || (isDoorOpen ? shortenUrl(address) : "The session is locked.")}
         </p>
       </div>
@@ -86,10 +86,10 @@ export function JoinScreen({ classSession }: { readonly classSession: ClassSessi
   return (
     <section className="class-session-screen" aria-label="Join code">
       <JoinQrCode address={classSession.address} className="class-session-screen-code" />
-      <div className="rows gap-4 starts">
+      <div className="stack gap-4 justify-start">
         <h1 className="class-session-screen-title bold">Join the class</h1>
-        <p className="class-session-screen-address bold breaks">{shortenUrl(classSession.address)}</p>
-        <p className="large quiet">Scan the code or type the address. Your answers are anonymous.</p>
+        <p className="class-session-screen-address bold wrap-anywhere">{shortenUrl(classSession.address)}</p>
+        <p className="large muted">Scan the code or type the address. Your answers are anonymous.</p>
         <p className="large bold" role="status">
           {classSession.trouble || describeAttendance(classSession)}
         </p>

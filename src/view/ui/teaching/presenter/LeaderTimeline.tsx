@@ -210,7 +210,7 @@ function Terms({ now }: { readonly now: Micros }) {
     >
       {gap === undefined ? null : (
         <span className="present-term" style={{ left: `${gap.left}%`, width: `${gap.width}%` }}>
-          <span className="block pad-x-3 strong unbroken">{gap.label}</span>
+          <span className="block pad-x-3 strong nowrap">{gap.label}</span>
         </span>
       )}
       {parts.map(({ term, from, label, left, width, top, height }) => (
@@ -220,7 +220,7 @@ function Terms({ now }: { readonly now: Micros }) {
           data-hue={greyTerms.includes(term) ? GREY_HUE : hues(term)}
           style={{ left: `${left}%`, width: `${width}%`, top: `${top}%`, height: `${height}%` }}
         >
-          <span className="block pad-x-3 strong unbroken">{label}</span>
+          <span className="block pad-x-3 strong nowrap">{label}</span>
         </span>
       ))}
     </div>

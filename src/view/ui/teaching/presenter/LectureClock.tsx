@@ -35,21 +35,21 @@ function Timetable({ plan, minute }: { readonly plan: LecturePlan; readonly minu
   const { chapters, whole } = plan;
   if (chapters.length === 0) return null;
   return (
-    <div className="spreads relative at-middle">
-      <ol className="line gap-0" aria-label="Lessons">
+    <div className="grow-wide relative self-centre">
+      <ol className="flex gap-0" aria-label="Lessons">
         {chapters.map(({ say, until, isOpen }, index) => (
           <li
             key={say}
-            className="inverts narrow box pad-x-2"
+            className="inverts min-w-0 box pad-x-2"
             aria-current={isOpen ? "step" : undefined}
             style={{ flexGrow: until - (chapters[index - 1]?.until ?? 0) }}
           >
             <span className="bold block">
-              <span className="only-read">Lesson </span>
+              <span className="sr-only">Lesson </span>
               {say}
             </span>
-            <span className="small block to-right">
-              <span className="only-read">until </span>
+            <span className="small block text-right">
+              <span className="sr-only">until </span>
               {formatMinutes(until * MINUTE_MS)}
             </span>
           </li>
@@ -72,7 +72,7 @@ export function LectureClock({ lecture }: { readonly lecture: LectureView }) {
   const behindMs = plan === null ? 0 : elapsedMs - plan.scene * MINUTE_MS;
   const name = plan === null || plan.chapters.length > 0 ? "Lecture" : "Lesson";
   return (
-    <header className="gap-4 line wrap baseline whole-row">
+    <header className="gap-4 flex wrap items-baseline whole-row">
       <p className="lecturer-clock bold">
         <ElapsedTime startedAt={began} name={name} />
       </p>
@@ -83,7 +83,9 @@ export function LectureClock({ lecture }: { readonly lecture: LectureView }) {
             <br />
             this scene ends at {formatMinutes(plan.scene * MINUTE_MS)}
           </p>
-          {behindMs >= 1_000 ? <strong className="lecturer-over round">{formatMinutes(behindMs)} behind</strong> : null}
+          {behindMs >= 1_000 ? (
+            <strong className="lecturer-over rounded">{formatMinutes(behindMs)} behind</strong>
+          ) : null}
           <Timetable plan={plan} minute={elapsedMs / MINUTE_MS} />
         </>
       )}

@@ -69,7 +69,7 @@ function ProjectorColumn({ lecture, send }: SideProps) {
   const press = (button: PresenterButton) => () => send({ kind: "press", press: button });
   return (
     <section className="column gap-4" aria-labelledby="lecturer-class">
-      <div className="apart quiet line gap-0">
+      <div className="justify-between muted flex gap-0">
         <h2 id="lecturer-class" className="small">
           The class sees
         </h2>
@@ -103,7 +103,7 @@ function ProjectorColumn({ lecture, send }: SideProps) {
       {classSession?.isPlaying === true ? (
         <p className="lecturer-advice">{`${classSession.answered} of ${classSession.here} submitted. Reveal closes the exercise.`}</p>
       ) : null}
-      <div className="lecturer-actions rows halves gap-3">
+      <div className="lecturer-actions stack two-columns gap-3">
         <Button onClick={press("back")}>Back</Button>
         <Button className="large" kind="main" disabled={next === ""} onClick={press("next")}>
           {next || place || "Next"}
@@ -122,7 +122,7 @@ function ProjectorColumn({ lecture, send }: SideProps) {
 function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const id = useId();
   return (
-    <section className="part" aria-labelledby={id}>
+    <section className="divided" aria-labelledby={id}>
       <h2 id={id} className="small">
         {title}
       </h2>
@@ -138,7 +138,7 @@ function Phones({ classSession, send }: { readonly classSession: ClassSessionVie
         {classSession.trouble || classSession.following || describeAttendance(classSession)}
       </p>
       {classSession.customers === "" ? null : <p className="bold">{classSession.customers}</p>}
-      <div className="lecturer-actions rows halves gap-3 pad-y-2">
+      <div className="lecturer-actions stack two-columns gap-3 pad-y-2">
         <Button onClick={() => send({ kind: "press", press: "code" })}>
           {classSession.showsCode ? "Hide the join code" : "Show the join code"}
         </Button>
@@ -183,7 +183,7 @@ function PresentationClosed({ id, lesson }: { readonly id: LectureId; readonly l
   address.searchParams.set("present", id);
   if (lesson !== "") address.searchParams.set("lesson", lesson);
   return (
-    <div className="gap-4 line wrap baseline whole-row" role="status">
+    <div className="gap-4 flex wrap items-baseline whole-row" role="status">
       <p>Nothing is being presented. Press F in the projector window, or open a new one.</p>
       <a className="button" data-kind="main" href={address.href} target="_blank" rel="noreferrer">
         Open the presentation
@@ -202,8 +202,8 @@ function ConnectedWindow({ id }: { readonly id: LectureId }) {
   });
   useEffect(() => installPresenterKeys({ isBlack, onPress, onKey }), []);
   return (
-    <main className="lecturer rows medium breaks tall scrolls">
-      <h1 className="only-read">The lecturer’s window</h1>
+    <main className="lecturer stack medium wrap-anywhere full-height overflow-auto">
+      <h1 className="sr-only">The lecturer’s window</h1>
       {isConnected ? null : <PresentationClosed id={id} lesson={lecture?.lesson ?? ""} />}
       {lecture === undefined || !isConnected ? null : (
         <>
@@ -225,7 +225,7 @@ function LecturerWindow({ lectureId }: { readonly lectureId: string }) {
   }, [theme]);
   if (isLectureId(lectureId)) return <ConnectedWindow id={lectureId} />;
   return (
-    <main className="lecturer rows medium breaks tall scrolls">
+    <main className="lecturer stack medium wrap-anywhere full-height overflow-auto">
       <p role="status">This URL does not belong to a lecture. Open the lecturer’s window from the presentation.</p>
     </main>
   );

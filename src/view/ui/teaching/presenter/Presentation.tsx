@@ -31,7 +31,7 @@ export default function Presentation(): ReactNode {
       {isBlack ? (
         <button
           type="button"
-          className="present-black unringed"
+          className="present-black no-focus-ring"
           aria-label="The screen is black. Show the lecture again."
           onClick={() => handlePresenterInput(services, "black")}
         />

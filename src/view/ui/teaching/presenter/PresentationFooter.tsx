@@ -14,13 +14,13 @@ function WhatIfUnavailableNote(): ReactNode {
   const progress = useView(selectLessonProgress);
   if (progress?.step !== "answered" || !progress.isChanged || getSceneQuestion(progress)?.drag === undefined)
     return null;
-  return <p className="small quiet">The class has changed this run. Restart the lesson to try its what-if numbers.</p>;
+  return <p className="small muted">The class has changed this run. Restart the lesson to try its what-if numbers.</p>;
 }
 
 function Clock(): ReactNode {
   const now = useView(({ virtualNow }) => virtualNow);
   return (
-    <span className="small unbroken" role="timer" aria-label="Virtual time">
+    <span className="small nowrap" role="timer" aria-label="Virtual time">
       {formatClock(now)}
     </span>
   );

@@ -41,7 +41,7 @@ function LessonControls({ lecture }: { readonly lecture: LectureView }) {
   const canMark = useView((state) => getUpcomingShopKey(state) !== undefined);
   const isPausedByLesson = useView((state) => getLessonPauseReason(state) !== undefined);
   return (
-    <div className="present-steps rows fixed to-middle">
+    <div className="present-steps stack flex-none text-centre">
       {talkingSince === null ? null : (
         <p className="medium bold">
           <ElapsedTime startedAt={talkingSince} name="Discussion time" />
@@ -92,7 +92,7 @@ export function Slides({ lecture, isCovered }: SlidesProps) {
   return (
     <>
       <section
-        className="present column fixed line-above"
+        className="present column flex-none border-above"
         aria-label="Presentation"
         inert={isCovered}
         data-scripted={isChangeable ? undefined : ""}
@@ -103,15 +103,15 @@ export function Slides({ lecture, isCovered }: SlidesProps) {
         <p className="present-premise" aria-live="polite">
           {premise}
         </p>
-        <div className="present-main row gap-4 grow low">
+        <div className="present-main row gap-4 grow min-h-0">
           <div className="present-body">
-            <div className="present-text grow breaks">
+            <div className="present-text grow wrap-anywhere">
               <div role="status">
                 <h1 className="present-title bold balanced" data-alone={hasAnswers ? undefined : ""}>
                   <UnbrokenText text={title} />
                 </h1>
                 <div className="present-notes">
-                  <p className={showsRemark ? "small quiet balanced" : "medium quiet"}>{more}</p>
+                  <p className={showsRemark ? "small muted balanced" : "medium muted"}>{more}</p>
                   <CommonMistakeNote lecture={lecture} onTry={() => handlePresenterInput(services, "try")} />
                 </div>
               </div>

@@ -41,7 +41,7 @@ function HandCountField({ option, placeholder, onHands }: FieldProps) {
   const [text, setText] = useState<string>();
   return (
     <input
-      className="votes-count field-input fixed strong to-right"
+      className="votes-count field-input flex-none strong text-right"
       data-hands={option.digit}
       inputMode="numeric"
       autoComplete="off"
@@ -92,7 +92,7 @@ function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, scal
   const votes = [{ vote: "first", hands: first ?? 0, total: scales.first }];
   if (hasSecond) votes.push({ vote: "second", hands: second ?? 0, total: scales.second });
   return (
-    <span className="votes-bar rows gap-0 relative">
+    <span className="votes-bar stack gap-0 relative">
       {votes.map(({ vote, hands, total }) => (
         <span key={vote} className="votes-fill" style={{ width: `${(100 * hands) / total}%` }} />
       ))}
@@ -100,7 +100,7 @@ function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, scal
         // The slider is only for pointers. With the keyboard and with screen readers, users use the field beside it.
         <input
           type="range"
-          className="votes-drag wide"
+          className="votes-drag full-width"
           tabIndex={-1}
           aria-hidden="true"
           min={0}
@@ -115,8 +115,8 @@ function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, scal
 
 function CountOf({ vote, hands }: { readonly vote: string; readonly hands: number | null }) {
   return (
-    <span className="votes-count to-right" title={vote}>
-      <span className="only-read">{vote} </span>
+    <span className="votes-count text-right" title={vote}>
+      <span className="sr-only">{vote} </span>
       {hands ?? "–"}
     </span>
   );
@@ -129,18 +129,18 @@ function Row(row: RowProps) {
   const { digit, say, curve, first, second, isRight } = option;
   return (
     <li
-      className={`row medium${isVoting ? " target" : ""}${isRight ? " bold" : ""}`}
+      className={`row medium${isVoting ? " tap-target" : ""}${isRight ? " bold" : ""}`}
       data-right={isRight ? "" : undefined}
     >
-      <span className="votes-digit quiet digits fixed to-middle">{digit}</span>
-      <span className="votes-label row gap-1 narrow">
+      <span className="votes-digit muted tabular-nums flex-none text-centre">{digit}</span>
+      <span className="votes-label row gap-1 min-w-0">
         {curve === "" ? null : (
-          <span className="votes-curve relative wide" aria-hidden="true">
-            <span className="votes-top small quiet">{curveTop}</span>
+          <span className="votes-curve relative full-width" aria-hidden="true">
+            <span className="votes-top small muted">{curveTop}</span>
             <CurvePlot guess={curve} truth={truth} />
           </span>
         )}
-        <span className={curve === "" ? undefined : "only-read"}>{say}</span>
+        <span className={curve === "" ? undefined : "sr-only"}>{say}</span>
         {isRight ? <Check size="1em" aria-label="correct" /> : null}
       </span>
       {hasCounts && curve === "" ? <Bar {...row} /> : null}
@@ -179,7 +179,7 @@ export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountL
   const hasCounts = isVoting ? !isSecret : options.some(({ first, second }) => first !== null || second !== null);
   return (
     <ol
-      className={needsTwoColumns(options) ? "votes-halves rows halves gap-1" : "rows gap-1"}
+      className={needsTwoColumns(options) ? "votes-halves stack two-columns gap-1" : "stack gap-1"}
       aria-label="Answers"
       data-secret={isSecret ? "" : undefined}
     >

@@ -69,21 +69,21 @@ export function VoteFlowChart({ options, moves }: VoteFlowChartProps) {
     .join(" ");
   return (
     <div className="class-session-moves medium" style={{ gridTemplateRows: `auto repeat(${rows.length}, 1fr)` }}>
-      <p className="class-session-moves-head apart small quiet line" aria-hidden="true">
+      <p className="class-session-moves-head justify-between small muted flex" aria-hidden="true">
         <span>first vote</span>
         <span>after discussion</span>
       </p>
       {rows.map(({ place, say, first, second, isRight }) => (
         <p key={place} className={isRight ? "class-session-moves-row bold" : "class-session-moves-row"}>
-          <span className="to-right">
+          <span className="text-right">
             {say} {isRight ? <Check size="0.9em" aria-label="correct" /> : null}
           </span>
-          <span className="bold digits to-right">
-            <span className="only-read">first vote </span>
+          <span className="bold tabular-nums text-right">
+            <span className="sr-only">first vote </span>
             {first}
           </span>
-          <span className="bold digits">
-            <span className="only-read">after discussion </span>
+          <span className="bold tabular-nums">
+            <span className="sr-only">after discussion </span>
             {second}
           </span>
         </p>

@@ -10,17 +10,17 @@ function GoalRow({ figure, hasEnded }: { readonly figure: GoalMetric; readonly h
   const isMissed = hasEnded && !isMet;
   return (
     <li className="puzzle-figure" data-missed={isMissed ? "" : undefined}>
-      <strong className={`puzzle-value bold digits unbroken ${isLoss ? "lost" : "ink"}`}>{value}</strong>{" "}
+      <strong className={`puzzle-value bold tabular-nums nowrap ${isLoss ? "lost" : "text-main"}`}>{value}</strong>{" "}
       <span className="puzzle-label">
-        <span className="strong ink block">{label}</span>{" "}
-        <span className="quiet">
-          goal: <span className="unbroken">{targetText}</span>
+        <span className="strong text-main block">{label}</span>{" "}
+        <span className="muted">
+          goal: <span className="nowrap">{targetText}</span>
         </span>
       </span>
-      <span className="puzzle-sign rows centre">
+      <span className="puzzle-sign stack place-centre">
         {isMet ? <Check aria-hidden="true" /> : null}
         {isMissed ? <X aria-hidden="true" /> : null}
-        <span className="only-read">{`, ${isMet ? "met" : "not met"}${hasEnded ? "" : " so far"}`}</span>
+        <span className="sr-only">{`, ${isMet ? "met" : "not met"}${hasEnded ? "" : " so far"}`}</span>
       </span>
       {progress === undefined ? null : <span className="puzzle-meter" style={{ scale: `${progress} 1` }} />}
     </li>
@@ -42,7 +42,7 @@ export function GoalMetrics({ puzzle, outcome }: GoalProps) {
   const hasEnded = reading?.at === puzzle.until;
   return (
     <ul
-      className="puzzle-goal rows gap-1"
+      className="puzzle-goal stack gap-1"
       aria-label="Goal"
       data-count={puzzle.goal.length}
       data-solved={hasEnded && outcome?.isSolved ? "" : undefined}

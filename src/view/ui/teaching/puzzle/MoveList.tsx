@@ -29,22 +29,22 @@ export function MoveList({ scenario, moves, hasEnded }: MovesProps) {
   const numbers = Array.from({ length: Math.max(moves.length, hasEnded ? 0 : puzzle.moves) }, (_, index) => index + 1);
   if (numbers.length === 0) return null;
   return (
-    <ol className="puzzle-moves rows gap-1" aria-label="Moves">
+    <ol className="puzzle-moves stack gap-1" aria-label="Moves">
       {numbers.map((number) => {
         const move = moves[number - 1];
         const emptySlotText =
           number === moves.length + 1 && !isPresenting ? moveHint : `Move ${number} of ${puzzle.moves}`;
         return (
-          <li key={number} className="puzzle-move row target" data-made={move && ""}>
-            <span className="puzzle-number rows centre fixed bold" aria-hidden="true">
+          <li key={number} className="puzzle-move row tap-target" data-made={move && ""}>
+            <span className="puzzle-number stack place-centre flex-none bold" aria-hidden="true">
               {number}
             </span>
-            <span className={move === undefined ? "grow quiet" : "grow strong ink"}>
+            <span className={move === undefined ? "grow muted" : "grow strong text-main"}>
               {move === undefined ? emptySlotText : describePuzzleMove(move, puzzle, services.store.getState())}
             </span>
             {number === moves.length ? (
               <IconButton
-                className="fixed"
+                className="flex-none"
                 name="Undo this move"
                 title="Undo this move"
                 Icon={Undo2}

@@ -54,7 +54,7 @@ function TimeLeft({ scenario: { puzzle } }: AttemptProps) {
   const duration = puzzle.until - puzzle.from;
   const timeLeft = useView(({ virtualNow }) => Math.min(duration, Math.max(0, puzzle.until - virtualNow)));
   return (
-    <p className="row quiet digits unbroken">
+    <p className="row muted tabular-nums nowrap">
       <span className="puzzle-time grow" aria-hidden="true">
         <span className="puzzle-meter" style={{ scale: `${timeLeft / duration} 1` }} />
       </span>
@@ -70,7 +70,7 @@ function PuzzleHeader({ scenario, index, stage }: AttemptProps) {
   const leave = isPresenting ? "End the presentation" : "Leave the puzzle";
   return (
     <>
-      <p className="grow narrow strong quiet one-line">
+      <p className="grow min-w-0 strong muted truncate">
         {stage === "solved" || stage === "missed" ? scenario.title : name}
       </p>
       <PresentButton />
@@ -97,11 +97,11 @@ function TaskOrOutcome({ scenario: { puzzle }, attempt, stage }: AttemptProps) {
         ? ["Not yet.", failureText]
         : [puzzle.task, puzzle.situation + friend];
   return (
-    <div className="rows" role="status">
+    <div className="stack" role="status">
       <h2 className="lesson-title bold balanced">{title}</h2>
-      <p className="puzzle-more quiet">{detail}</p>
+      <p className="puzzle-more muted">{detail}</p>
       {stage === "missed" && attempt.outcome ? (
-        <p className="only-read">{describeMissedGoals(puzzle, attempt.outcome)}</p>
+        <p className="sr-only">{describeMissedGoals(puzzle, attempt.outcome)}</p>
       ) : null}
     </div>
   );
@@ -114,7 +114,7 @@ function MoveAnnouncement({ scenario: { puzzle }, attempt: { moves }, stage }: A
   const lastMove = last === undefined ? "" : `${describePuzzleMove(last, puzzle, store.getState())}. `;
   const prompt = `${lastMove}You have ${formatMoveCount(Math.max(0, movesLeft))} left. The run is paused.`;
   return (
-    <p className="only-read" role="status">
+    <p className="sr-only" role="status">
       {stage === "waiting" ? prompt : stage === "running" ? "The run continues." : ""}
     </p>
   );
@@ -193,7 +193,7 @@ function Hint({ hint }: { readonly hint: string | undefined }) {
   return (
     <div aria-live="polite">
       {hint === undefined ? null : (
-        <p key={hint} className="puzzle-hint ink" ref={bringIntoView}>
+        <p key={hint} className="puzzle-hint text-main" ref={bringIntoView}>
           {hint}
         </p>
       )}

@@ -74,7 +74,7 @@ export function DraggableNumber({ index: at, isCopy = false }: DraggableNumberPr
   const longest = Math.max(...number.values.map((_, index) => formatWhatIfValue(number, index).length));
   return (
     <span
-      className="what-if-number bold digits unbroken"
+      className="what-if-number bold tabular-nums nowrap"
       data-marked={isMarked && !isCopy ? "" : undefined}
       aria-hidden={isCopy ? true : undefined}
       onPointerDown={press}

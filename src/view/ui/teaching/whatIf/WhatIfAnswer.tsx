@@ -24,7 +24,7 @@ export function WhatIfAnswer({ className, title, detail, children }: WhatIfAnswe
   return (
     <div className="what-if-words" data-moved={text === undefined ? undefined : ""}>
       <div className={className}>{children}</div>
-      <div className="rows" aria-live="polite" aria-atomic="true">
+      <div className="stack" aria-live="polite" aria-atomic="true">
         {text === undefined ? null : (
           <>
             <h2 className={title}>{text.title}</h2>

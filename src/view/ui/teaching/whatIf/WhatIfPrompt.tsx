@@ -17,7 +17,7 @@ function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
   const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
   const hint = isPresenting ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
   return (
-    <p className="what-if-below small quiet">
+    <p className="what-if-below small muted">
       {isMoved || isSuggested ? (
         <LinkButton onPress={toggle}>{isMoved ? "Back to the original run" : "Show the answer"}</LinkButton>
       ) : null}
@@ -34,7 +34,7 @@ function QuestionPieces({ pieces }: { readonly pieces: readonly (string | number
     typeof piece === "string" ? (
       piece.replace(LEADING_PUNCTUATION, "")
     ) : (
-      <span key={piece} className="unbroken">
+      <span key={piece} className="nowrap">
         <DraggableNumber index={piece} />
         {LEADING_PUNCTUATION.exec(String(pieces[index + 1]))?.[0]}
       </span>

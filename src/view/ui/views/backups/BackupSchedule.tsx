@@ -41,7 +41,7 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
     );
   return (
     <>
-      {text === undefined ? null : <p className="diagram-story-note quiet">{text}</p>}
+      {text === undefined ? null : <p className="diagram-story-note muted">{text}</p>}
       {isScripted || !canStartBackups(overview) ? null : (
         <Button kind={backups.length === 0 ? "main" : undefined} onClick={() => void start()}>
           Back up now and every {toSeconds(BACKUP_INTERVAL)}&nbsp;s

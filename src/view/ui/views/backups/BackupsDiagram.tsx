@@ -56,7 +56,7 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
         figure={(id) => answer && <ProductMarks overview={answer} id={id} />}
       >
         {answer === undefined ? (
-          <p className="rows centre grow quiet" role="status">
+          <p className="stack place-centre grow muted" role="status">
             {problem ?? "Replaying the run…"}
           </p>
         ) : (

@@ -68,7 +68,7 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
             {describeCost(point, category)}
             {restores > 0 ? " in total" : ""}.
             {lacksLog ? (
-              <span className="quiet">
+              <span className="muted">
                 {" "}
                 {point.backupAt < (overview.omittedUntil ?? 0)
                   ? "The writes after this backup are too old to choose from."
@@ -81,7 +81,7 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
       <div className="backup-actions row wrap">
         {showsResult ? null : (
           <>
-            <label className="row target grow unbroken">
+            <label className="row tap-target grow nowrap">
               <input
                 type="checkbox"
                 checked={replaysLog}

@@ -47,7 +47,7 @@ export function WriteStrip({ overview, showsContents, plannedRestore, children }
       <div className="backup-strip">
         <div role="img" aria-label={describeStrip(overview, showsContents)}>
           <div className="backup-cards">
-            {backups.length === 0 ? <span className="quiet">No backups yet</span> : null}
+            {backups.length === 0 ? <span className="muted">No backups yet</span> : null}
             {labelledBackups.map(({ to, items }) => (
               <p key={to} data-chosen={to === point?.backupAt}>
                 <b className="strong">backup {formatMoment(to)}</b>
@@ -89,7 +89,7 @@ export function WriteStrip({ overview, showsContents, plannedRestore, children }
         </div>
         {children}
       </div>
-      <p className="backup-legend quiet">
+      <p className="backup-legend muted">
         {omittedRange === undefined ? null : (
           <span>
             <svg viewBox="0 0 10 10" aria-hidden="true">

@@ -32,7 +32,7 @@ function ChoiceList({ label, value, choices, onChoose }: ChoiceListProps) {
   };
   return (
     <select
-      className="field-input fine narrow"
+      className="field-input small-font min-w-0"
       aria-label={label}
       value={value}
       onChange={({ target }) => choose(target.value)}
@@ -58,24 +58,24 @@ export function ColumnEditor({ cluster, columns, onChange }: ColumnEditorProps) 
   const change = (position: number, sets: Partial<ComparedSettings>) =>
     onChange(columns.map((column, index) => (index === position ? { ...column, ...sets } : column)));
   return (
-    <div className="compare-runs rows gap-3" data-runs={columns.length}>
+    <div className="compare-runs stack gap-3" data-runs={columns.length}>
       {columns.map((column, position) => (
         // Keyed by position, because editing a column changes its title.
         <fieldset key={position}>
-          <legend className="only-read">{titles[position]}</legend>
-          <div className="row strong target">
+          <legend className="sr-only">{titles[position]}</legend>
+          <div className="row strong tap-target">
             <LineSample position={position} />
             <span aria-hidden="true">{titles[position]}</span>
             {columns.length > 2 ? (
               <IconButton
                 name={`Remove ${titles[position]}`}
                 Icon={X}
-                className="last"
+                className="push-right"
                 onClick={() => onChange(columns.filter((_, index) => index !== position))}
               />
             ) : null}
           </div>
-          <div className="line gap-1">
+          <div className="flex gap-1">
             <ChoiceList
               label="Writes"
               value={selectedWriteChoice(column)}
@@ -90,7 +90,7 @@ export function ColumnEditor({ cluster, columns, onChange }: ColumnEditorProps) 
             />
           </div>
           {hasController(cluster) && hasLeader(column) ? (
-            <div className="line pad-y-2">
+            <div className="flex pad-y-2">
               <ChoiceList
                 label="Failover"
                 value={protocolOf(column)}

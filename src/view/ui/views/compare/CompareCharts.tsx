@@ -78,7 +78,7 @@ interface ChartProps {
 function ValuesAtPlayhead({ axis, columns, playhead }: ChartProps) {
   const at = useSyncExternalStore(playhead.onPanel, playhead.panelAt);
   return (
-    <dl className="small line gap-0">
+    <dl className="small flex gap-0">
       {columns.map((column, position) => {
         const { title, run } = column;
         const point = lastSampleAt(pointsOf(column), at);
@@ -87,7 +87,7 @@ function ValuesAtPlayhead({ axis, columns, playhead }: ChartProps) {
           <div key={title} className="row grow">
             <dt>
               <LineSample position={position} />
-              <span className="only-read">{title}</span>
+              <span className="sr-only">{title}</span>
             </dt>
             <dd className={axis.name === "Lost" && (value ?? 0) > 0 ? "lost strong" : undefined}>
               {value === null ? (run === undefined ? "…" : "none") : axis.format(value)}
@@ -111,7 +111,7 @@ function Ruler({ span }: { readonly span: ComparedSpan }) {
         if (label === undefined || fraction < LABEL_MARGIN_FRACTION || fraction > 1 - LABEL_MARGIN_FRACTION)
           return null;
         return (
-          <span key={at} className="unbroken" style={{ left: `${fraction * 100}%` }}>
+          <span key={at} className="nowrap" style={{ left: `${fraction * 100}%` }}>
             {label}
           </span>
         );
@@ -129,7 +129,7 @@ function Cursor({ playhead }: { readonly playhead: Playhead }) {
     moveLine();
     return playhead.onPanel(moveLine);
   }, [playhead]);
-  return <div className="compare-cursor cover" ref={line} />;
+  return <div className="compare-cursor fill-parent" ref={line} />;
 }
 
 function Chart({ axis, columns, playhead }: ChartProps) {
@@ -146,7 +146,7 @@ function Chart({ axis, columns, playhead }: ChartProps) {
   };
   return (
     <figure aria-label={axis.name}>
-      <figcaption className="line small apart baseline">
+      <figcaption className="flex small justify-between items-baseline">
         <span className="strong">{axis.name}</span>
         <span className="faint">
           up to {axis.format(top)}
@@ -154,9 +154,9 @@ function Chart({ axis, columns, playhead }: ChartProps) {
         </span>
       </figcaption>
       {/* With the keyboard, the playhead is moved by the slider above. */}
-      <div className="compare-plane relative line-above line-below" onPointerDown={seek} onPointerMove={seek}>
+      <div className="compare-plane relative border-above border-below" onPointerDown={seek} onPointerMove={seek}>
         <svg
-          className="block wide tall"
+          className="block full-width full-height"
           overflow="visible"
           viewBox={`0 0 ${CHART_WIDTH} ${CHART_HEIGHT}`}
           preserveAspectRatio="none"
@@ -176,7 +176,7 @@ function Chart({ axis, columns, playhead }: ChartProps) {
 
 export function CompareCharts({ columns, playhead }: Omit<ChartProps, "axis">) {
   return (
-    <section className="compare-charts rows gap-3" aria-label="Shared axes, with the values at the playhead">
+    <section className="compare-charts stack gap-3" aria-label="Shared axes, with the values at the playhead">
       {CHARTS.map((axis) => (
         <Chart key={axis.name} axis={axis} columns={columns} playhead={playhead} />
       ))}

@@ -20,9 +20,9 @@ export function CompareFrame({ description, children }: CompareFrameProps): Reac
       </DialogFrame>
     );
   return (
-    <section className="compare-page unringed column gap-3" aria-label="Compare" ref={region} tabIndex={-1}>
-      <h2 className="large bold row target">Compare</h2>
-      {description === undefined ? null : <p className="quiet">{description}</p>}
+    <section className="compare-page no-focus-ring column gap-3" aria-label="Compare" ref={region} tabIndex={-1}>
+      <h2 className="large bold row tap-target">Compare</h2>
+      {description === undefined ? null : <p className="muted">{description}</p>}
       {children}
     </section>
   );

@@ -67,14 +67,14 @@ interface PlaybackProps {
 export function ComparePlayback({ results: { request, runs, playhead }, isBelowEditor }: PlaybackProps) {
   const columns = useMemo(() => namedColumns(request, runs), [request, runs]);
   return (
-    <div className="rows gap-3 one-column">
+    <div className="stack gap-3 one-column">
       <CompareStages
         columns={columns}
         playhead={playhead}
         isBelowTitles={isBelowEditor && columns.length <= MAX_STAGES_PER_ROW}
       />
       {/* The bar with the play button stays visible within this element, so that it never covers the table. */}
-      <div className="rows gap-3 one-column">
+      <div className="stack gap-3 one-column">
         <PlayheadBar playhead={playhead} />
         <FaultTargetNotes
           runs={completedRuns(columns)}

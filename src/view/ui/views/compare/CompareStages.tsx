@@ -13,12 +13,12 @@ function RunningCount({ run, playhead }: { readonly run: ComparedRun; readonly p
   const at = useSyncExternalStore(playhead.onPanel, playhead.panelAt);
   const { acknowledged = 0, lost = 0 } = lastSampleAt(run.points, at) ?? {};
   return (
-    <dl className="compare-count line gap-4">
-      <div className="column upwards">
+    <dl className="compare-count flex gap-4">
+      <div className="column column-reverse">
         <dt>acknowledged</dt>
         <dd className="bold">{formatCount(acknowledged)}</dd>
       </div>
-      <div className="column upwards">
+      <div className="column column-reverse">
         <dt>lost</dt>
         <dd className={lost > 0 ? "bold lost" : "bold"}>
           {lost > 0 ? <span aria-hidden="true">× </span> : null}
@@ -66,12 +66,12 @@ export function CompareStages({ columns, playhead, isBelowTitles, hasCounts }: C
   // biome-ignore lint/correctness/useExhaustiveDependencies: other columns have other pictures.
   useEffect(() => playhead.requestFrames(), [playhead, columns]);
   return (
-    <div className="compare-runs rows gap-3" data-runs={columns.length}>
+    <div className="compare-runs stack gap-3" data-runs={columns.length}>
       {columns.map(({ title, run }, position) => {
         const name = run === undefined ? `${title}, computing` : title;
         return (
           <figure key={name} className="column">
-            <figcaption className={isBelowTitles ? "only-read" : "row strong pad-y-1"}>
+            <figcaption className={isBelowTitles ? "sr-only" : "row strong pad-y-1"}>
               <LineSample position={position} />
               {name}
             </figcaption>

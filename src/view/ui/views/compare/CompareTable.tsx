@@ -92,7 +92,7 @@ export function ExportButtons({ runs, request, notes }: ExportButtonsProps) {
 export function MetricNotes({ columns }: Pick<CompareTableProps, "columns">) {
   const kinds = new Set(columns.flatMap(({ run }) => (run === undefined ? [] : [kindOfCluster(run.settings)])));
   return (
-    <ul className="note rows gap-1 pad-x-4" aria-label="What the metrics mean">
+    <ul className="note stack gap-1 pad-x-4" aria-label="What the metrics mean">
       {[...METRIC_NOTES, ...[...kinds].flatMap((kind) => COMPARISON_OPTIONS_BY_KIND[kind].notes)].map((note) => (
         <li key={note}>{note}</li>
       ))}
@@ -117,13 +117,13 @@ export function CompareTable({ columns, span, showsAll = false, children }: Comp
   const runs = completedRuns(columns);
   const bestPositions = findBestPositions(runs.length === columns.length ? runs : []);
   return (
-    <section className="rows gap-3" aria-label="Metric">
-      <div className="scrolls">
-        <table className="compare-table facts wide">
+    <section className="stack gap-3" aria-label="Metric">
+      <div className="overflow-auto">
+        <table className="compare-table data-table full-width">
           <caption className="strong">
             Measured from {formatClock(span.from)} to {formatClock(span.to)}
             {bestPositions.size === 0 ? null : (
-              <span className="plain quiet">. Shading marks the best results and near ties.</span>
+              <span className="regular muted">. Shading marks the best results and near ties.</span>
             )}
           </caption>
           <thead>
@@ -140,7 +140,7 @@ export function CompareTable({ columns, span, showsAll = false, children }: Comp
           <tbody>
             {selectRows(runs, showsAll).map((metric) => (
               <tr key={metric.key}>
-                <th scope="row" className="plain quiet">
+                <th scope="row" className="regular muted">
                   {metric.name}
                 </th>
                 {columns.map(({ title, run }, position) => (
@@ -157,11 +157,11 @@ export function CompareTable({ columns, span, showsAll = false, children }: Comp
             ))}
             {showsAll ? (
               <tr>
-                <th scope="row" className="plain quiet">
+                <th scope="row" className="regular muted">
                   Final run hash
                 </th>
                 {columns.map(({ title, run }) => (
-                  <td key={title} className="mono fine breaks">
+                  <td key={title} className="mono small-font wrap-anywhere">
                     {run?.runHash ?? PENDING_PLACEHOLDER}
                   </td>
                 ))}

@@ -137,7 +137,7 @@ function CollapsedChoices(props: ChoicesProps) {
   return (
     <details>
       <summary className="strong pad-y-3">Comparison type</summary>
-      <div className="rows gap-3">
+      <div className="stack gap-3">
         <Choices {...props} />
         <Columns {...props} />
       </div>
@@ -225,7 +225,11 @@ function Progress({ state, onCancel, onAgain }: ProgressProps) {
   if (state.kind === "failed") return <p role="alert">The runs could not be compared: {state.message}</p>;
   const isComputing = state.kind === "computing";
   return (
-    <div className="row gap-3 wrap target" role="status" aria-label={isComputing ? "Computing the runs" : undefined}>
+    <div
+      className="row gap-3 wrap tap-target"
+      role="status"
+      aria-label={isComputing ? "Computing the runs" : undefined}
+    >
       <p>{isComputing ? describeProgress(state.results) : "Cancelled. Your run is unchanged."}</p>
       {isComputing ? <progress max={1} value={state.share} aria-label="Progress" /> : null}
       <Button onClick={isComputing ? onCancel : onAgain}>{isComputing ? "Cancel" : "Compute"}</Button>

@@ -48,7 +48,7 @@ export function FaultTargetNotes({ runs, kind }: { readonly runs: readonly Named
   return (
     <div className="note">
       <p>{introduceFaultTargets(runs, kind, sentences.length === 0)}</p>
-      <ul className="rows gap-1 pad-x-4">
+      <ul className="stack gap-1 pad-x-4">
         {sentences.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}

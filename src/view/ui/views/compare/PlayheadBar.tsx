@@ -18,15 +18,19 @@ export function PlayheadBar({ playhead }: { readonly playhead: Playhead }) {
   const { from, to } = playhead.span;
   return (
     <div className="compare-transport row gap-3 wrap raised" role="group" aria-label="Shared playhead">
-      <Button className="play" kind="main" onClick={() => (isPlaying ? playhead.pause() : playhead.play())}>
+      <Button className="play-button" kind="main" onClick={() => (isPlaying ? playhead.pause() : playhead.play())}>
         {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
         {isPlaying ? "Pause" : "Play"}
       </Button>
-      <span className="play large strong digits" role="timer" aria-label="Virtual time of the compared runs">
+      <span
+        className="play-button large strong tabular-nums"
+        role="timer"
+        aria-label="Virtual time of the compared runs"
+      >
         {formatClock(at)}
       </span>
       <label>
-        <span className="only-read">Speed</span>
+        <span className="sr-only">Speed</span>
         <select
           className="field-input"
           value={String(rate)}
@@ -41,7 +45,7 @@ export function PlayheadBar({ playhead }: { readonly playhead: Playhead }) {
       </label>
       <input
         type="range"
-        className="grow target"
+        className="grow tap-target"
         aria-label="Playhead of the compared runs"
         aria-valuetext={formatClock(at)}
         min={from}

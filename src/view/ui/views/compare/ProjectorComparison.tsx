@@ -90,7 +90,7 @@ export function ProjectorComparison({ results, setUp }: ProjectorComparisonProps
       <p className="compare-answer bold balanced" role="status">
         {isTable ? conclusion.verdict : (caveat ?? (isFinished ? answer : question))}
       </p>
-      {backlogNote === "" ? null : <p className="quiet">{backlogNote}</p>}
+      {backlogNote === "" ? null : <p className="muted">{backlogNote}</p>}
       {isTable ? (
         <div className="compare-outcome">
           <CompareTable columns={columns} span={request} />

@@ -84,7 +84,7 @@ export class SmallStage {
     const surface = document.createElement("div");
     surface.className = "stage-figure";
     stage.append(surface, canvas);
-    this.#placeholder.className = "compare-placeholder cover note";
+    this.#placeholder.className = "compare-placeholder fill-parent note";
     this.#placeholder.textContent = "Computing this run…";
     container.replaceChildren(stage, this.#placeholder);
     this.#figure = new ClusterFigure(surface, canvas, LAZY_STAGE_FEATURES);

@@ -48,17 +48,17 @@ function ConflictingVersions({ context: { conflict, sides, hues, prices } }: { r
   const payloads = conflict.texts.map(({ payload }) => payload);
   const hasTwoPrices = new Set(payloads.map((payload) => payload.kind === "product" && payload.priceCents)).size > 1;
   return (
-    <ul className="line gap-4" aria-label="Conflicting versions">
+    <ul className="flex gap-4" aria-label="Conflicting versions">
       {conflict.texts.map(({ payload, writer, version }, index) => {
         const entry = conflict.versions.find(
           ({ stored }) =>
             stored.version.stamp?.count === version.stamp?.count && stored.version.stamp?.coordinator === writer,
         );
         return (
-          <li key={sides[index]} className="rules-text line gap-3">
+          <li key={sides[index]} className="rules-text flex gap-3">
             <VersionIcon payload={payload} hues={[hues[index] ?? 0]} />
             <div>
-              <p className="small quiet">{sides[index]} wrote</p>
+              <p className="small muted">{sides[index]} wrote</p>
               <p className="large bold">
                 {prices?.[index] ?? payload.name}
                 {prices === undefined && hasTwoPrices && payload.kind === "product"
@@ -68,7 +68,7 @@ function ConflictingVersions({ context: { conflict, sides, hues, prices } }: { r
               <p className="rules-words" title={getPayloadText(payload)}>
                 {prices === undefined ? stripSharedSentences(payload, payloads) : payload.name}
               </p>
-              <p className="small quiet">
+              <p className="small muted">
                 at {formatClock(version.stamp?.at ?? 0)} by {shownName(writer)}’s clock, on{" "}
                 {formatList((entry?.heldBy ?? []).map(shownName))}
               </p>
@@ -108,13 +108,13 @@ function ChooseRulePrompt({
   const services = useServices();
   if (!isDisconnected)
     return (
-      <p className="pad-y-1 large quiet">
+      <p className="pad-y-1 large muted">
         {hasEnded ? "The partition has healed. Choose a conflict rule" : "Choose a conflict rule"}, or{" "}
         <LinkButton onPress={() => services.store.getState().openView("stage")}>continue</LinkButton>.
       </p>
     );
   return (
-    <p className="pad-y-1 large quiet">
+    <p className="pad-y-1 large muted">
       The network is still partitioned. Choose a conflict rule, then{" "}
       <LinkButton onPress={() => dispatchCommand(services, { kind: "heal" })}>heal it</LinkButton>.
     </p>
@@ -159,9 +159,9 @@ function Columns({ context, config }: { readonly context: ConflictContext; reado
     );
   });
   return (
-    <div className="rules-columns rows" role="group" aria-label="Conflict rule">
-      <div className="rules-pair rows">{columns.slice(0, 2)}</div>
-      <div className="rules-pair rows">{columns.slice(2)}</div>
+    <div className="rules-columns stack" role="group" aria-label="Conflict rule">
+      <div className="rules-pair stack">{columns.slice(0, 2)}</div>
+      <div className="rules-pair stack">{columns.slice(2)}</div>
     </div>
   );
 }
@@ -173,10 +173,10 @@ function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }
     ({ config, disconnectedLinks, sharded }) =>
       config?.workload.dataset === "products" && disconnectedLinks.length === 0 && sharded === undefined,
   );
-  if (conflicts === undefined) return <p className="pad-y-1 large quiet">Reading the disks…</p>;
+  if (conflicts === undefined) return <p className="pad-y-1 large muted">Reading the disks…</p>;
   return (
     <>
-      <p className="pad-y-1 large quiet">
+      <p className="pad-y-1 large muted">
         During a partition, both sides can write the same product without hearing from each other.
       </p>
       {canShow ? (
@@ -218,13 +218,18 @@ export default function ConflictRulesView() {
   const context =
     conflict === undefined || config === undefined ? undefined : buildConflictContext(conflict, config, queryLabel);
   return (
-    <section className="rules unringed rows cover scrolls" aria-label="Conflict resolution" ref={viewRef} tabIndex={-1}>
+    <section
+      className="rules no-focus-ring stack fill-parent overflow-auto"
+      aria-label="Conflict resolution"
+      ref={viewRef}
+      tabIndex={-1}
+    >
       <div className="compact-bar">
         <CompactCluster />
         <CloseViewButton />
       </div>
-      <header className="line wrap gap-4">
-        <div className="rows starts spreads">
+      <header className="flex wrap gap-4">
+        <div className="stack justify-start grow-wide">
           <h2 className="rules-title bold">
             {formatTitle(conflicts)}{" "}
             {conflict === undefined ? null : (
@@ -237,7 +242,7 @@ export default function ConflictRulesView() {
             <ChooseRulePrompt isDisconnected={isDisconnected} hasEnded={endedAt !== undefined} />
           )}
           {context === undefined || context.prices || config?.cluster.searchIndex === undefined ? null : (
-            <p className="small quiet">{describeIndexCaveat(config.cluster.searchIndex)}</p>
+            <p className="small muted">{describeIndexCaveat(config.cluster.searchIndex)}</p>
           )}
           {conflict === undefined || conflicts === undefined || conflicts.items.length < 2 ? null : (
             <SelectField

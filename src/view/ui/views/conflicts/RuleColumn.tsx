@@ -44,18 +44,18 @@ function Row({
 }) {
   const { rank, payload, text, isAccidental } = row;
   const isMissing = rank === undefined;
-  const className = isMissing ? "marked lost strong" : text === undefined ? "quiet" : "frame raised strong";
+  const className = isMissing ? "wrong-result lost strong" : text === undefined ? "muted" : "frame raised strong";
   const Name = isMissing ? "del" : "span";
   return (
     <li
-      className={`row round pad-x-2 ${className}`}
+      className={`row rounded pad-x-2 ${className}`}
       data-mark={isMissing ? "lost" : undefined}
       data-absent={isMissing ? "" : undefined}
     >
       {rank ?? <X size="1em" strokeWidth={3} aria-hidden="true" />}
       <VersionIcon payload={payload} hues={text === undefined ? [] : text === "mix" ? hues : [hues[text] ?? 0]} />
-      <Name className="one-line grow narrow">{payload.name}</Name>
-      <span className="small plain fixed">
+      <Name className="truncate grow min-w-0">{payload.name}</Name>
+      <span className="small regular flex-none">
         {isAccidental && text === undefined ? "by chance" : formatRowSuffix(row, sides)}
       </span>
     </li>
@@ -69,12 +69,12 @@ function Answers({ outcome, context }: { readonly outcome: RuleOutcome; readonly
     const text = stripSharedSentences(payload, payloads);
     return (
       <div key={sides[index]} className="rule-search column grow">
-        <p className="row quiet" title={getPayloadText(payload)}>
+        <p className="row muted" title={getPayloadText(payload)}>
           <Search size={15} aria-hidden="true" />
-          <span className="only-read">{sides[index]}’s customers search for </span>
-          <span className="one-line">{text}</span>
+          <span className="sr-only">{sides[index]}’s customers search for </span>
+          <span className="truncate">{text}</span>
         </p>
-        <ol className="rows one-column gap-1 grow digits">
+        <ol className="stack one-column gap-1 grow tabular-nums">
           {selectResultRows(conflict, outcome, index).map((row) => (
             <Row key={row.rank ?? "gone"} row={row} context={context} />
           ))}
@@ -88,15 +88,18 @@ function Answers({ outcome, context }: { readonly outcome: RuleOutcome; readonly
 function Prices({ outcome, context }: { readonly outcome: RuleOutcome; readonly context: ConflictContext }) {
   const { conflict, sides, hues, prices } = context;
   return (
-    <ul className="rows one-column gap-1 digits">
+    <ul className="stack one-column gap-1 tabular-nums">
       {conflict.texts.map(({ payload }, index) => {
         const isKept = outcome.visibleItems.some((item) => findConflictTextIndex(conflict, item) === index);
         const Price = isKept ? "span" : "del";
         return (
-          <li key={prices?.[index]} className={`row round pad-x-2 pad-y-2 ${isKept ? "frame raised strong" : "quiet"}`}>
+          <li
+            key={prices?.[index]}
+            className={`row rounded pad-x-2 pad-y-2 ${isKept ? "frame raised strong" : "muted"}`}
+          >
             <VersionIcon payload={payload} hues={[hues[index] ?? 0]} />
             <Price className="large grow">{prices?.[index]}</Price>
-            <span className="small plain fixed">from {sides[index]}</span>
+            <span className="small regular flex-none">from {sides[index]}</span>
           </li>
         );
       })}
@@ -114,13 +117,13 @@ function SameModel({
 }) {
   const { conflict, sides, hues, workload } = context;
   return (
-    <div className="gap-4 rows starts">
-      <ul className="rows one-column gap-1 wide">
+    <div className="gap-4 stack justify-start">
+      <ul className="stack one-column gap-1 full-width">
         {conflict.texts.map((text, index) => (
           <li key={sides[index]} className="row frame raised strong pad-x-2">
             <VersionIcon payload={text.payload} hues={[hues[index] ?? 0]} />
-            <span className="one-line grow narrow">{text.payload.name}</span>
-            <span className="small plain fixed">{describeEmbeddingModel(text, workload)}</span>
+            <span className="truncate grow min-w-0">{text.payload.name}</span>
+            <span className="small regular flex-none">{describeEmbeddingModel(text, workload)}</span>
           </li>
         ))}
       </ul>
@@ -161,11 +164,14 @@ export function RuleColumn({ outcome, digit, isChosen, context, onChoose, onNewe
       : describePriceOutcome(conflict, outcome, prices);
   const rank = userResult === undefined ? undefined : findRankInAnswer(userResult, conflict.id);
   return (
-    <article className="rule ringed box column gap-3 relative pad-y-3 pad-x-3" data-chosen={isChosen ? "" : undefined}>
+    <article
+      className="rule focus-ring box column gap-3 relative pad-y-3 pad-x-3"
+      data-chosen={isChosen ? "" : undefined}
+    >
       <h3 className="rule-title">
         <button
           type="button"
-          className="bare line apart tops wide large bold"
+          className="unstyled flex justify-between items-start full-width large bold"
           aria-pressed={isChosen}
           onClick={onChoose}
         >
@@ -175,12 +181,12 @@ export function RuleColumn({ outcome, digit, isChosen, context, onChoose, onNewe
       {isSame ? <SameModel context={context} onNewer={onNewer} /> : <Results outcome={outcome} context={context} />}
       <div className="rule-end">
         {!isRelated || prices || query === undefined ? null : (
-          <p className="small quiet">
+          <p className="small muted">
             Your search “{query}”: {rank === undefined ? "not found" : `rank ${rank}`}
           </p>
         )}
         <p className="large strong balanced">{isSame ? "So the later write wins." : conclusion}</p>
-        {isMixed ? <p className="small quiet">Searches match a vector that no client wrote.</p> : null}
+        {isMixed ? <p className="small muted">Searches match a vector that no client wrote.</p> : null}
       </div>
     </article>
   );

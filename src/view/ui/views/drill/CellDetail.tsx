@@ -54,8 +54,8 @@ function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): R
       ))}
       {foldedSide === undefined ? null : (
         <details>
-          <summary className="small quiet">{nameFold(result, foldedSide)}</summary>
-          <div className="rows one-column">
+          <summary className="small muted">{nameFold(result, foldedSide)}</summary>
+          <div className="stack one-column">
             {explain(foldedSide)}
             <div>
               <WatchButton
@@ -98,12 +98,12 @@ export function CellDetail({
   };
   return (
     <section id={DETAIL_ID} className="drill-detail" aria-labelledby={`${DETAIL_ID}-title`}>
-      <div className="row apart whole-row">
-        <h3 id={`${DETAIL_ID}-title`} className="large bold narrow breaks">
+      <div className="row justify-between whole-row">
+        <h3 id={`${DETAIL_ID}-title`} className="large bold min-w-0 wrap-anywhere">
           {nameFailure(cell.id, column).title}
-          {table.columns.length === 1 ? null : <span className="medium plain quiet"> · {column.name}</span>}
+          {table.columns.length === 1 ? null : <span className="medium regular muted"> · {column.name}</span>}
         </h3>
-        <div className="row fixed">
+        <div className="row flex-none">
           {result && <MainWatchButton cellId={cellId} column={column} result={result} />}
           <Button kind="icon" aria-label="Close the details" onClick={close}>
             <X size={16} aria-hidden="true" />
@@ -111,9 +111,9 @@ export function CellDetail({
         </div>
       </div>
       {result === undefined ? (
-        <p className="quiet">This failure has no result yet.</p>
+        <p className="muted">This failure has no result yet.</p>
       ) : (
-        <div ref={explanationRef} className="drill-why rows one-column">
+        <div ref={explanationRef} className="drill-why stack one-column">
           <Sides cellId={cellId} column={column} result={result} text={describeCell(cell, column)} />
         </div>
       )}

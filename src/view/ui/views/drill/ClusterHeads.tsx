@@ -33,11 +33,11 @@ export function ClusterNames({ columns, onEdit }: Omit<ColumnsProps, "onRemove">
 
 export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): ReactNode {
   return (
-    <tr className="drill-facts small quiet">
+    <tr className="drill-facts small muted">
       <td className="drill-corner" />
       {columns.map((column, index) => {
         const { size, changes, warnings } = describeColumn(column, columns);
-        const name = <span className="only-read"> {column.name}</span>;
+        const name = <span className="sr-only"> {column.name}</span>;
         return (
           <td key={index}>
             <p>
@@ -49,7 +49,7 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
                 </>
               )}
             </p>
-            {changes.length === 0 ? null : <p className="ink">{changes.join(" ")}</p>}
+            {changes.length === 0 ? null : <p className="text-main">{changes.join(" ")}</p>}
             {warnings.map((warning) => (
               <p key={warning} className="warning">
                 Warning: {warning}
@@ -66,7 +66,7 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
 export function FigureLabels({ count }: { readonly count: number }): ReactNode {
   return (
     <tr className="drill-labels small faint">
-      <td className="ink">Select a result to see why.</td>
+      <td className="text-main">Select a result to see why.</td>
       {Array.from({ length: count }, (_, index) => (
         <td key={index}>
           <span>Writes</span> <span>Searches</span>

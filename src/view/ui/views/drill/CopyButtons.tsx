@@ -49,11 +49,11 @@ export function CopyButtons({ table }: { readonly table: DrillTable }): ReactNod
           </Button>
         );
       })}
-      <span className="only-read" role="status">
+      <span className="sr-only" role="status">
         {copiedFormat === undefined ? "" : `Copied the ${copiedFormat.noun}.`}
       </span>
       {refused === undefined ? null : (
-        <label className="drill-refused rows gap-1 small">
+        <label className="drill-refused stack gap-1 small">
           The browser blocked copying. Copy the {refused.noun} from this field.
           <textarea key={refused.text} ref={selectText} className="field-input mono" readOnly value={refused.text} />
         </label>

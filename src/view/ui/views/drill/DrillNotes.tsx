@@ -8,7 +8,7 @@ import { compareWithDefaults } from "../../../../drill/vendorDefaults.ts";
 
 function Points({ lines }: { readonly lines: readonly string[] }): ReactNode {
   return (
-    <ul className="points">
+    <ul className="bullet-list">
       {lines.map((line) => (
         <li key={line}>{line}</li>
       ))}
@@ -35,19 +35,19 @@ export function DrillNotes({ table, isFolded }: { readonly table: DrillTable; re
     ({ preset }) => preset?.name ?? "",
   );
   return (
-    <details className="drill-notes quiet" open={!isFolded}>
-      <summary className="strong ink">Assumptions and limits</summary>
-      <div className="rows">
+    <details className="drill-notes muted" open={!isFolded}>
+      <summary className="strong text-main">Assumptions and limits</summary>
+      <div className="stack">
         <Points lines={[...(texts[0]?.assumptions.filter(isShared) ?? []), ...columnNotes, describeMethod(table)]} />
         {presets.map(([{ preset, calibration, differences }]) => (
           <div key={preset?.name}>
             <p>
-              <span className="strong ink">{preset?.title}.</span> {calibration}.
+              <span className="strong text-main">{preset?.title}.</span> {calibration}.
             </p>
             <details>
               <summary>
                 {DIFFERENCES_TITLE.replace(/:$/, "")}
-                <span className="only-read">, {preset?.title}</span>
+                <span className="sr-only">, {preset?.title}</span>
               </summary>
               <Points lines={differences} />
             </details>

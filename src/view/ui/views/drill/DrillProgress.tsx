@@ -26,7 +26,7 @@ export function DrillProgress({ progress }: { readonly progress: Progress<DrillT
       ) : (
         <>
           <progress aria-label="Finished runs" value={finishedRuns} max={totalRuns} />
-          <p className="quiet digits">
+          <p className="muted tabular-nums">
             {progress.status === "running" ? `${count}${provisional}${duration}` : `Cancelled after ${count}`}
           </p>
         </>

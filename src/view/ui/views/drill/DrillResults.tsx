@@ -83,16 +83,16 @@ export function DrillResults({ progress, searches, offeredSetup, onOfferAnswered
         <h2 ref={heading} className="drill-headline bold" tabIndex={-1}>
           {headline}
         </h2>
-        <p className="drill-summary quiet">{detail}</p>
+        <p className="drill-summary muted">{detail}</p>
         {isPhone ? null : buttons}
         <DrillProgress progress={progress} />
       </div>
-      <p className="only-read" role="status">
+      <p className="sr-only" role="status">
         {status === "complete" ? `The drill is complete. ${headline}` : ""}
       </p>
       {offeredSetup === undefined ? null : (
         <div className="buttons frame pad-y-2 pad-x-3">
-          <p className="spreads">
+          <p className="grow-wide">
             The stage has a different cluster: {nameSetup(offeredSetup)}, {describeSetupSize(offeredSetup)}.
           </p>
           {canAdd ? <Button onClick={() => acceptOffer(columns.length, offeredSetup)}>Add it</Button> : null}

@@ -19,21 +19,21 @@ export default function DrillRunCard(): ReactNode {
   useEffect(() => heading.current?.focus(), []);
   if (scenario?.drillResult === undefined) return null;
   return (
-    <section className="drill-run line-below" aria-label="Run from the failover drill">
+    <section className="drill-run border-below" aria-label="Run from the failover drill">
       <h2 ref={heading} className="strong" tabIndex={-1}>
         {scenario.title}
       </h2>
       {isLarge || result === undefined ? (
-        <p className="drill-run-text small quiet">
+        <p className="drill-run-text small muted">
           {isLarge ? scenario.about : null}{" "}
-          <span className="strong ink">
+          <span className="strong text-main">
             {result?.summary ?? "The drill’s figures apply only to the run as it was opened."}
           </span>{" "}
           {result?.cause}
         </p>
       ) : (
-        <details className="drill-run-text small quiet">
-          <summary className="strong ink">Result: {result.headline}</summary>
+        <details className="drill-run-text small muted">
+          <summary className="strong text-main">Result: {result.headline}</summary>
           {result.cause ?? scenario.about} {result.summary === result.headline ? null : result.summary}
         </details>
       )}

@@ -27,7 +27,7 @@ function describeSearchProgress(work: Progress<LossSearch>): string {
 /** Emphasises the number of steps, which starts the description of a found sequence. */
 function SearchText({ work }: { readonly work: Progress<LossSearch> }): ReactNode {
   const text = describeSearchProgress(work);
-  if (work.value.status !== "found") return <span className="quiet">{text}</span>;
+  if (work.value.status !== "found") return <span className="muted">{text}</span>;
   const split = text.indexOf(":") + 1;
   return (
     <>
@@ -40,13 +40,13 @@ function SearchText({ work }: { readonly work: Progress<LossSearch> }): ReactNod
 function SearchControls({ id, column, progress, isWatchable }: LossSearchCellProps): ReactNode {
   const services = useServices();
   const drill = getDrillSession(services);
-  const columnSuffix = <span className="only-read">, {column.name}</span>;
+  const columnSuffix = <span className="sr-only">, {column.name}</span>;
   if (progress === undefined) return <Button onClick={() => drill.search(column, false)}>Find it{columnSuffix}</Button>;
   const { status, value: search } = progress;
   if (status === "running") {
     return (
       <LinkButton onPress={() => drill.cancelSearch(column)}>
-        Cancel<span className="only-read"> the search, {column.name}</span>
+        Cancel<span className="sr-only"> the search, {column.name}</span>
       </LinkButton>
     );
   }
@@ -73,7 +73,7 @@ function SearchControls({ id, column, progress, isWatchable }: LossSearchCellPro
           }}
         >
           <WatchLabel isWatchable={isWatchable} />
-          <span className="only-read"> the lost write, {column.name}</span>
+          <span className="sr-only"> the lost write, {column.name}</span>
         </button>
       )}
       <LinkButton onPress={() => drill.search(column, !search.includesDiskLoss)}>
@@ -103,7 +103,7 @@ export function LossSearchCell(props: LossSearchCellProps): ReactNode {
       <p role="status">
         {isFinished ? (
           <>
-            <span className="only-read">{column.name}: </span>
+            <span className="sr-only">{column.name}: </span>
             <SearchText work={progress} />
           </>
         ) : null}

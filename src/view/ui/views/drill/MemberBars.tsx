@@ -14,16 +14,16 @@ export function MemberBars({ searches }: { readonly searches: TrialSearches }): 
           <TimeBar key={row.title} {...row} axis={axis} />
         ))}
       </dl>
-      <div className="drill-ticks quiet" aria-hidden="true">
+      <div className="drill-ticks muted" aria-hidden="true">
         {ticks.map(({ fraction, text }) => (
           <span key={text} style={{ left: `${100 * fraction}%` }}>
             {text}
           </span>
         ))}
       </div>
-      {omittedText === undefined ? null : <p className="whole-row quiet">{omittedText}</p>}
+      {omittedText === undefined ? null : <p className="whole-row muted">{omittedText}</p>}
       {searches.onlyRealDiffer ? (
-        <p className="whole-row quiet">The bars show the simulation. Real replicas may stay out of sync.</p>
+        <p className="whole-row muted">The bars show the simulation. Real replicas may stay out of sync.</p>
       ) : null}
     </figure>
   );

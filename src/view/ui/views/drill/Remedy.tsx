@@ -37,12 +37,12 @@ export function Remedy({ progress: { status, value: table } }: { readonly progre
     document.getElementById(identifyCell(cell))?.focus();
   };
   return (
-    <section className="drill-remedy rows gap-1 one-column" aria-labelledby="drill-remedy-title">
-      <h3 ref={heading} id="drill-remedy-title" className="small plain quiet" tabIndex={-1}>
+    <section className="drill-remedy stack gap-1 one-column" aria-labelledby="drill-remedy-title">
+      <h3 ref={heading} id="drill-remedy-title" className="small regular muted" tabIndex={-1}>
         The worst result{otherColumns.length === 0 ? "" : " of the first cluster"}, and what to change
       </h3>
       {conclusion === undefined || worstCell === undefined ? (
-        <p className="quiet">
+        <p className="muted">
           {status === "complete" ? "These runs showed no harm." : "Not known until all runs have finished."}
         </p>
       ) : (
@@ -60,7 +60,7 @@ export function Remedy({ progress: { status, value: table } }: { readonly progre
             </ul>
           )}
           {otherLosses && (
-            <p className={otherLosses.remaining > 0 ? "small warning" : "small quiet"}>{otherLosses.text}</p>
+            <p className={otherLosses.remaining > 0 ? "small warning" : "small muted"}>{otherLosses.text}</p>
           )}
           {search && <SuggestionStatus progress={search} column={column} purpose="remedy" />}
         </>

@@ -20,7 +20,7 @@ interface ResultCellProps {
   readonly onToggle: () => void;
 }
 
-const SEARCH_STYLES: Readonly<Record<SearchTone, string>> = { ok: "faint", outage: "ink", loss: "strong lost" };
+const SEARCH_STYLES: Readonly<Record<SearchTone, string>> = { ok: "faint", outage: "text-main", loss: "strong lost" };
 
 /** Keeps a closing figure, such as "5.5–21 s", on one line. */
 function Finding({ text }: { readonly text: string }): ReactNode {
@@ -28,7 +28,7 @@ function Finding({ text }: { readonly text: string }): ReactNode {
   return (
     <>
       {label}
-      {figure === undefined ? null : <span className="unbroken">{figure}</span>}
+      {figure === undefined ? null : <span className="nowrap">{figure}</span>}
     </>
   );
 }
@@ -37,7 +37,7 @@ function WriteFigures({ text: { main, lost, dataLoss, tone, brief } }: { readonl
   const notes = brief?.notes ?? [];
   return (
     <span className="drill-figures">
-      <span className={tone === "outage" ? "ink" : "faint"}>
+      <span className={tone === "outage" ? "text-main" : "faint"}>
         <span className="drill-side faint">Writes: </span>
         <Finding text={brief?.main ?? main} />
       </span>{" "}
@@ -76,13 +76,13 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
       <button
         type="button"
         id={id}
-        className="drill-cell digits"
+        className="drill-cell tabular-nums"
         data-partial={cell.status === "partial" ? "" : undefined}
         aria-expanded={isSelected}
         aria-controls={isSelected ? DETAIL_ID : undefined}
         onClick={onToggle}
       >
-        <span className="only-read">
+        <span className="sr-only">
           {nameFailure(cell.id, column).title}, {column.name}:
         </span>{" "}
         {cell.status === "pending" ? (
@@ -93,13 +93,13 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
             {real.map((finding) => (
               <span
                 key={finding.text}
-                className={isRealDamage(finding) ? "whole-row small strong lost" : "whole-row small ink"}
+                className={isRealDamage(finding) ? "whole-row small strong lost" : "whole-row small text-main"}
               >
                 <Finding text={finding.text} />{" "}
               </span>
             ))}
             {warnings.length === 0 ? null : <span className="whole-row small warning">{warnings.join(" · ")}</span>}{" "}
-            {cell.status === "partial" ? <span className="only-read">provisional</span> : null}
+            {cell.status === "partial" ? <span className="sr-only">provisional</span> : null}
           </>
         )}
         <ChevronRight className="drill-opens" size={16} aria-hidden="true" />

@@ -6,7 +6,7 @@ import { listSearchFindings, type SearchTone } from "../../../../drill/searches/
 import { Cause } from "./Cause.tsx";
 import { MemberBars } from "./MemberBars.tsx";
 
-const FINDING_STYLES: Readonly<Record<SearchTone, string>> = { ok: "quiet", outage: "strong", loss: "strong lost" };
+const FINDING_STYLES: Readonly<Record<SearchTone, string>> = { ok: "muted", outage: "strong", loss: "strong lost" };
 
 export function SearchDetail({
   column,
@@ -28,7 +28,7 @@ export function SearchDetail({
       <dl className="drill-findings">
         {listSearchFindings(result).map(({ label, value, remark, tone }) => (
           <Fragment key={label}>
-            <dt className="quiet">{label}</dt>
+            <dt className="muted">{label}</dt>
             <dd>
               <span className={FINDING_STYLES[tone]}>{value}</span>
               {remark === undefined ? null : `, ${remark}`}
@@ -36,7 +36,7 @@ export function SearchDetail({
           </Fragment>
         ))}
       </dl>
-      <p className="small quiet">Worst run: {worst.scenario.about}</p>
+      <p className="small muted">Worst run: {worst.scenario.about}</p>
     </>
   );
 }

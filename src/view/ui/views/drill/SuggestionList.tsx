@@ -56,8 +56,8 @@ export function SuggestionItem({
   };
   return (
     <li className="drill-suggestion">
-      <Title className="strong breaks">
-        {title} {detail === undefined ? null : <span className="plain quiet">{detail}</span>}
+      <Title className="strong wrap-anywhere">
+        {title} {detail === undefined ? null : <span className="regular muted">{detail}</span>}
       </Title>
       <dl>
         <dt>Gain</dt>
@@ -66,12 +66,12 @@ export function SuggestionItem({
           {price === undefined ? <span className="faint"> (provisional)</span> : null}
         </dd>
         <dt>Price</dt>
-        <dd className="quiet">{price?.join(" ") ?? "Not known until the other failures have run."}</dd>
+        <dd className="muted">{price?.join(" ") ?? "Not known until the other failures have run."}</dd>
         {caveats.length === 0 ? null : <dt>{caveats.length === 1 ? "Caveat" : "Caveats"}</dt>}
         {caveats.map(({ text, source }) => (
-          <dd key={text} className="quiet">
+          <dd key={text} className="muted">
             {text}{" "}
-            <a className="quiet" href={source} target="_blank" rel="noreferrer" aria-label={`Source: ${text}`}>
+            <a className="muted" href={source} target="_blank" rel="noreferrer" aria-label={`Source: ${text}`}>
               Source
             </a>
           </dd>
@@ -79,7 +79,7 @@ export function SuggestionItem({
       </dl>
       <Button onClick={compare}>
         {BUTTON_LABELS[columnTarget.kind]}
-        <span className="only-read">: {title}</span>
+        <span className="sr-only">: {title}</span>
       </Button>
     </li>
   );
@@ -110,7 +110,7 @@ export function SuggestionStatus({ progress, column, purpose }: SuggestionStatus
         {describeStatus(progress)}
         {status === "running" && hasManyShards(column) ? " With this many shards, that takes many minutes." : null}
         {status === "complete" && suggestions.length > 0 ? (
-          <span className="only-read">Found {plural(suggestions.length, "change")}.</span>
+          <span className="sr-only">Found {plural(suggestions.length, "change")}.</span>
         ) : null}
       </span>{" "}
       {status === "complete" ? null : (
@@ -136,7 +136,7 @@ export function SuggestionList({ table, column, selected }: SuggestionListProps)
   const { suggestions, tried } = value;
   return (
     <div className="drill-suggestions">
-      <h4 ref={heading} className="small quiet" tabIndex={-1}>
+      <h4 ref={heading} className="small muted" tabIndex={-1}>
         Changes that help
       </h4>
       {suggestions.length === 0 ? null : (
@@ -148,11 +148,11 @@ export function SuggestionList({ table, column, selected }: SuggestionListProps)
       )}
       <SuggestionStatus progress={work} column={column} purpose="selection" />
       {status !== "complete" || tried.length === 0 ? null : (
-        <details className="small quiet">
+        <details className="small muted">
           <summary>
             {tried.length === 1 ? "The one change that was tried" : `All ${tried.length} changes that were tried`}
           </summary>
-          <ul className="points">
+          <ul className="bullet-list">
             {tried.map(({ title, verdict }) => (
               <li key={title}>
                 {title}: {VERDICTS[verdict]}

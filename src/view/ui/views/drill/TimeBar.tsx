@@ -18,9 +18,9 @@ export function TimeBar({ title, description, parts, axis }: TimeBarProps): Reac
   });
   return (
     <>
-      <dt className="quiet">{title}</dt>
+      <dt className="muted">{title}</dt>
       <dd>
-        <span className="only-read">{description}</span>
+        <span className="sr-only">{description}</span>
         <div className="drill-bar" aria-hidden="true">
           {parts.map((part) => (
             <span key={`${part.from} ${part.text}`} data-tone={part.tone} style={styleOf(part)}>
@@ -28,7 +28,7 @@ export function TimeBar({ title, description, parts, axis }: TimeBarProps): Reac
             </span>
           ))}
         </div>
-        <div className="drill-key quiet" aria-hidden="true">
+        <div className="drill-key muted" aria-hidden="true">
           {parts
             .filter(({ textPosition }) => textPosition === "below")
             .map(({ from, tone, text }) => (

@@ -38,7 +38,7 @@ export function VendorDefaults({ columns }: { readonly columns: readonly DrillCo
           {offer === undefined || offer.kind === "existing" ? null : (
             <LinkButton onPress={() => test(offer.index, offer.setup)}>
               Test the default{offer.kind === "last" ? " instead of the last column" : ""}
-              <span className="only-read">: {nameSystem(offer.setup)}</span>
+              <span className="sr-only">: {nameSystem(offer.setup)}</span>
             </LinkButton>
           )}
         </td>

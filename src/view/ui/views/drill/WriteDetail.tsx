@@ -50,7 +50,7 @@ export function WriteDetail({ cellId, column, result, notes }: WriteDetailProps)
         </p>
       )}
       {recorded.length === 0 ? null : <p className="small strong">{recorded.join(" ")}</p>}
-      <p className="small quiet">
+      <p className="small muted">
         {shownNotes.length === 0 ? null : <span className="block">{shownNotes.join(" · ")}</span>}
         Worst run: {result.worst.scenario.about}
       </p>

@@ -66,7 +66,7 @@ export function DotHandle({ dot, dots, width, state, label, valueText, onMove }:
       onPointerMove={(event) => (event.currentTarget.hasPointerCapture(event.pointerId) ? follow(event) : undefined)}
     >
       {bar.operation.endedAt === undefined ? (
-        <span className="history-never quiet" style={{ left: `${toPercent(bar.right + NEVER_OFFSET_EM)}%` }}>
+        <span className="history-never muted" style={{ left: `${toPercent(bar.right + NEVER_OFFSET_EM)}%` }}>
           never took effect
         </span>
       ) : null}

@@ -65,19 +65,19 @@ function OperationBar({
         aria-hidden="true"
       >
         <div style={{ width: firstAttempt }}>
-          <span className="history-label strong unbroken">
+          <span className="history-label strong nowrap">
             {labelOperation(history, operation)}
-            <span className="plain">{labelDetails(operation)}</span>
+            <span className="regular">{labelDetails(operation)}</span>
           </span>
         </div>
         {operation.retry === undefined ? null : (
-          <span className="history-retry strong unbroken" style={{ left: firstAttempt }}>
+          <span className="history-retry strong nowrap" style={{ left: firstAttempt }}>
             {labelRetry(operation.retry)}
           </span>
         )}
       </div>
       {dot === undefined || onMove === undefined ? (
-        <span className="only-read">{description}</span>
+        <span className="sr-only">{description}</span>
       ) : (
         <DotHandle
           dot={dot}
@@ -102,7 +102,7 @@ function ValueStrip({ history, layout, steps }: HistoryChartProps) {
   return (
     <ol className="history-strip relative" aria-label="Values of a single replica">
       {values.map(({ id, x, registerValue }, index) => (
-        <li key={id} className="if-space strong" style={spanStyle(x, values[index + 1]?.x ?? layout.width, layout)}>
+        <li key={id} className="show-if-fits strong" style={spanStyle(x, values[index + 1]?.x ?? layout.width, layout)}>
           <span>{formatValue(history, registerValue)}</span>
         </li>
       ))}

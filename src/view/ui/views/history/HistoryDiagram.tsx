@@ -39,7 +39,7 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
   const operations = history?.operations ?? [];
   const hasDots = !areDotsHidden && operations.some(canTakeEffect);
   const help = (
-    <p className="history-help quiet">
+    <p className="history-help muted">
       A bar spans request to reply.{hasDots ? " Drag its dot to when it took effect." : ""}
     </p>
   );
@@ -53,7 +53,7 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
       )}
     >
       {history === undefined ? (
-        <p className="rows centre grow quiet" role="status">
+        <p className="stack place-centre grow muted" role="status">
           {problem ?? "Replaying the run…"}
         </p>
       ) : (

@@ -68,12 +68,12 @@ export function HistoryExercise({ history }: { readonly history: ItemHistory }) 
   return (
     <div className="history-exercise column grow" data-violated={isGuaranteed && conflict.length > 0 ? "" : undefined}>
       <HistoryChart history={history} layout={layout} dots={dots} steps={steps} outlinedIds={conflict} onMove={move} />
-      <div className="history-verdict row apart">
+      <div className="history-verdict row justify-between">
         <p className="strong" role="status" data-wrong={isWrong && question !== "open" ? "" : undefined}>
           {status}
         </p>
         {question === "open" || dots.length === 0 ? null : (
-          <Button className="fixed" onClick={() => setAttempt({ ...solve(dots), question })}>
+          <Button className="flex-none" onClick={() => setAttempt({ ...solve(dots), question })}>
             Show me
           </Button>
         )}

@@ -13,7 +13,7 @@ export function HistoryFooter({ id }: { readonly id: string }): ReactNode {
   return (
     <div className="buttons medium">
       <Button onClick={openWrite}>Write, read or choose a product</Button>
-      <p className="quiet" role="status">
+      <p className="muted" role="status">
         {lostAt === undefined ? "" : `An acknowledged write was lost at ${formatClock(lostAt)}.`}
       </p>
     </div>

@@ -45,7 +45,7 @@ export function HistoryScroller({ history, children }: HistoryScrollerProps) {
       <div className="history-scroller" ref={scroller} data-scrolled={canScrollBack ? "" : undefined}>
         {children}
       </div>
-      <p className="history-axis row wrap apart quiet">
+      <p className="history-axis row wrap justify-between muted">
         {canScrollBack || canScrollForward ? (
           <span className="row">
             <button type="button" className="strong" {...ariaButtonProps(canScrollBack, () => scroll(-1))}>
@@ -56,7 +56,7 @@ export function HistoryScroller({ history, children }: HistoryScrollerProps) {
             </button>
           </span>
         ) : null}
-        <span>{describeExcerpt(history)}</span> <span className="unbroken">time (not to scale) →</span>
+        <span>{describeExcerpt(history)}</span> <span className="nowrap">time (not to scale) →</span>
       </p>
     </>
   );

@@ -30,7 +30,7 @@ function LatestValues({ sample }: { readonly sample: LoadSample | undefined }) {
             <b className="bold">
               {value === undefined ? "–" : formatCount(Math.round(value))} {name}
             </b>{" "}
-            <span className="quiet">{note}</span>
+            <span className="muted">{note}</span>
           </li>
         );
       })}
@@ -68,7 +68,7 @@ export function LoadChart({ samples }: { readonly samples: readonly LoadSample[]
         className="overload-plot relative"
         style={{ marginTop: `${Math.max(0.3, remedies.length * LANE_HEIGHT_EM)}em` }}
       >
-        <svg className="cover wide tall" role="img" aria-label={describeLoadChart(samples)}>
+        <svg className="fill-parent full-width full-height" role="img" aria-label={describeLoadChart(samples)}>
           {outages.map(({ from, to }) => (
             <rect key={from} x={`${x(from)}%`} width={`${x(to) - x(from)}%`} height={`${y(0)}%`} />
           ))}

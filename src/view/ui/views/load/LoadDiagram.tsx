@@ -32,13 +32,13 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
         figure={(id) => answer && <QueueMarks queues={answer.queues} id={id} />}
       >
         {answer === undefined ? (
-          <p className="rows centre grow quiet" role="status">
+          <p className="stack place-centre grow muted" role="status">
             {problem ?? "Replaying the run…"}
           </p>
         ) : (
           <>
             <LoadChart samples={answer.samples} />
-            <p className={limit === undefined ? "only-read" : "warning"} role="status">
+            <p className={limit === undefined ? "sr-only" : "warning"} role="status">
               {limit}
             </p>
             {isExploring ? <OverloadSandboxStory load={answer} /> : null}

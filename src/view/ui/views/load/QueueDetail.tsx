@@ -31,10 +31,10 @@ export function QueueCounts({ queues, id }: QueueProps): ReactNode {
   const { waiting = 0, abandoned = 0 } = queues.find(({ replicaId }) => replicaId === id) ?? {};
   return (
     <>
-      <p className="overload-count if-space strong">
+      <p className="overload-count show-if-fits strong">
         <span data-mark="■">{formatCount(waiting)}</span> <span>queued</span>
       </p>{" "}
-      <p className={`overload-count if-space ${abandoned > 0 ? "warning" : "quiet"}`}>
+      <p className={`overload-count show-if-fits ${abandoned > 0 ? "warning" : "muted"}`}>
         <span data-mark="×">{formatCount(abandoned)}</span> <span>abandoned</span>
       </p>
     </>
@@ -56,7 +56,7 @@ export function QueueMarks({ queues, id }: QueueProps): ReactNode {
 export function QueueLegend({ queues }: { readonly queues: readonly ReadQueue[] }): ReactNode {
   const requestsPerMark = countRequestsPerMark(queues);
   return (
-    <p className="overload-legend quiet" aria-hidden="true">
+    <p className="overload-legend muted" aria-hidden="true">
       <span>■ queued</span>
       <span>
         <b className="warning bold">×</b> queued, but the client gave up

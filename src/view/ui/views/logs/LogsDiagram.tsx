@@ -72,7 +72,7 @@ function Row({ row }: { readonly row: LogRow }) {
         <span>
           <b className="bold">{shownName(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
         </span>
-        <span className="quiet">term {row.term}</span>
+        <span className="muted">term {row.term}</span>
         {row.note === undefined ? null : (
           <span className="logs-note" data-calm={row.note === "not waited for" ? "" : undefined}>
             {row.note}
@@ -95,7 +95,7 @@ function Row({ row }: { readonly row: LogRow }) {
 function Legend({ table }: { readonly table: LogTable | undefined }): ReactNode {
   const hasDeleted = table?.rows.some(hasDeletedEntries);
   return (
-    <p className="logs-legend quiet" aria-hidden="true">
+    <p className="logs-legend muted" aria-hidden="true">
       <span>number = term</span>
       <span>
         <span className="logs-entry" data-kind="committed" /> committed
@@ -124,7 +124,7 @@ function Logs({ table }: { readonly table: LogTable | undefined }): ReactNode {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard
     <div className="logs" style={style} role="group" aria-label="Log entries" tabIndex={0}>
       <div className="logs-table">
-        <div className="logs-indices quiet" aria-hidden="true">
+        <div className="logs-indices muted" aria-hidden="true">
           <span>log index</span>
           {columns.map(({ from, to }) => (
             <span key={from}>

@@ -93,7 +93,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }): ReactNode {
   const ids = useReplicaIds();
   const pair = wantedPair?.every((id) => ids.includes(id)) ? wantedPair : undefined;
   return (
-    <ClockedSection className="map cover" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
+    <ClockedSection className="map fill-parent" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
       {isLesson && pair !== undefined ? null : (
         <div className="compact-bar">
           {isLesson || pair !== undefined ? <CompactCluster /> : <ReplicaMinimaps scene={scene} />}

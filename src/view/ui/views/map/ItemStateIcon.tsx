@@ -22,5 +22,5 @@ export function ItemStateIcon({ itemState }: { readonly itemState: ReplicaItemSt
     paint();
     return () => surface.destroy();
   }, [itemState]);
-  return <canvas className="fixed" style={{ width: ICON_SIDE, height: ICON_SIDE }} ref={canvas} />;
+  return <canvas className="flex-none" style={{ width: ICON_SIDE, height: ICON_SIDE }} ref={canvas} />;
 }

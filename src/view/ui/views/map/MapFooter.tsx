@@ -41,7 +41,7 @@ function Legend({ scene }: { readonly scene: MapScene }) {
   // If there are only normal items, no legend is needed.
   if (usedStates.every((itemState) => itemState === "held")) return null;
   return (
-    <ul className="gap-4 line wrap" aria-label="Map legend">
+    <ul className="gap-4 flex wrap" aria-label="Map legend">
       {usedStates.map((itemState) => (
         <li key={itemState} className="row">
           <ItemStateIcon itemState={itemState} />
@@ -56,9 +56,7 @@ function Legend({ scene }: { readonly scene: MapScene }) {
 export function SpacesNote({ scene }: { readonly scene: MapScene }): ReactNode {
   useStore(scene.store, (state) => state.version);
   if (scene.model.spaces === undefined) return null;
-  return (
-    <p className="only-read">The map draws two embedding spaces apart. {describeSpaces(scene.model).join(". ")}.</p>
-  );
+  return <p className="sr-only">The map draws two embedding spaces apart. {describeSpaces(scene.model).join(". ")}.</p>;
 }
 
 /** Shows the progress of the neighbour-preserving layout, with a cancel button. */
@@ -86,7 +84,7 @@ export function MapFooter({ scene }: { readonly scene: MapScene }) {
   const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const { model } = scene;
   return (
-    <div className="map-foot quiet" data-over="">
+    <div className="map-foot muted" data-over="">
       <p>Each replica has its own map. Select one above to enlarge it.</p>
       <Legend scene={scene} />
       <SpacesNote scene={scene} />

@@ -53,14 +53,14 @@ function ItemRow({ model, filter, position, onAsk }: RowProps) {
     <li>
       <button
         type="button"
-        className="map-item row wide ink fine round target pad-x-1"
+        className="map-item row full-width text-main small-font rounded tap-target pad-x-1"
         onClick={() => onAsk(position)}
         {...highlight}
       >
         <ItemStateIcon itemState={status} />
         <Swatch payload={payload} />
-        <span className="map-item-name one-line grow">{payload.name}</span>
-        <span className="quiet unbroken">
+        <span className="map-item-name truncate grow">{payload.name}</span>
+        <span className="muted nowrap">
           {ITEM_STATE_LABELS[status]}
           {status === "held" ? "" : describeLocation(model, filter, position)}
         </span>
@@ -108,7 +108,7 @@ export function MapList({ scene, onAsk }: MapListProps) {
           {listMode === "inSight" ? "No items are visible." : describeNoDifferences(large, isDown)}
         </p>
       ) : (
-        <ul className="scroller grow">
+        <ul className="scroll-y grow">
           {positions.slice(0, MAX_LISTED_ITEMS).map((position) => (
             <ItemRow key={position} model={model} filter={large} position={position} onAsk={onAsk} />
           ))}

@@ -94,9 +94,9 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
     event.stopPropagation();
   };
   return (
-    <div className="map-large cover">
+    <div className="map-large fill-parent">
       <div
-        className="map-surface cover"
+        className="map-surface fill-parent"
         ref={surface}
         role="application"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: an application takes every key itself
@@ -105,16 +105,16 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
         aria-description={`Arrow keys pan, plus and minus zoom, 0 fits the map to the view, and Enter searches from the item in the centre. ${shortcutHint} The items are listed after the map.`}
         onKeyDown={onKey}
       >
-        <canvas className="block wide tall" ref={canvas} />
+        <canvas className="block full-width full-height" ref={canvas} />
         <span className="map-middle" aria-hidden="true" />
       </div>
       {text === undefined ? null : (
-        <div className="map-state cover quiet rows gap-0 to-middle pad-y-4 pad-x-4">
+        <div className="map-state fill-parent muted stack gap-0 text-centre pad-y-4 pad-x-4">
           <p role="status">{text}</p>
           {stage.kind === "laying" ? <progress max={1} value={stage.progress} aria-label="Layout progress" /> : null}
         </div>
       )}
-      <p className="only-read" role="status">
+      <p className="sr-only" role="status">
         {zoom === 1 ? "" : `Zoomed in ${Math.round(zoom * 10) / 10} times`}
       </p>
     </div>

@@ -8,7 +8,7 @@ import type { MapScene } from "./mapScene.ts";
 export function MapToolbar({ scene, map }: { readonly scene: MapScene; readonly map: InteractiveMap | undefined }) {
   const showsList = useStore(scene.store, (state) => state.showsList);
   return (
-    <div className="map-tools line gap-0" data-over="">
+    <div className="map-tools flex gap-0" data-over="">
       <IconButton name="Zoom in" Icon={Plus} onClick={() => map?.zoomBy(1.5)} />
       <IconButton name="Zoom out" Icon={Minus} onClick={() => map?.zoomBy(1 / 1.5)} />
       <IconButton name="Fit to view" Icon={Scan} onClick={() => map?.resetView()} />

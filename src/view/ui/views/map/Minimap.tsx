@@ -99,12 +99,12 @@ export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
   return (
     <button
       type="button"
-      className="map-small-name ink"
+      className="map-small-name text-main"
       aria-pressed={isLarge}
       title="Show this replica on the main map"
       onClick={() => scene.choose(replicaId)}
     >
-      <span className="only-read">{shownName(replicaId)}’s map:</span>{" "}
+      <span className="sr-only">{shownName(replicaId)}’s map:</span>{" "}
       <span className={gapsText.includes("lost") ? "lost strong" : undefined}>{gapsText}</span>
     </button>
   );

@@ -27,7 +27,7 @@ export function NearestNames({ scene, getOverlay, isInLesson, isUserSearch }: Ne
   const markedPosition = scene.model.positions.get(useView(selectMarkedResult) ?? "");
   const mark = markedPosition === undefined ? "" : `Marked: ${scene.model.nameAt(markedPosition)}. `;
   return (
-    <p className={isInLesson ? "only-read" : "map-nearest"}>
+    <p className={isInLesson ? "sr-only" : "map-nearest"}>
       {/* Only the names are in the live region, because the items' replication states change constantly. */}
       <span role="status">{mark + (isUserSearch ? names : "")}</span> {isUserSearch ? "" : names} {notes.join(" ")}
     </p>

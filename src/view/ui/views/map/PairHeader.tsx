@@ -48,7 +48,7 @@ export async function askForExample(
 
 function IndexNote(): ReactNode {
   const index = useView(({ config }) => config?.cluster.searchIndex);
-  return index === undefined ? null : <p className="quiet">{describeIndex(index)}</p>;
+  return index === undefined ? null : <p className="muted">{describeIndex(index)}</p>;
 }
 
 interface LessonPairHeaderProps {
@@ -59,10 +59,10 @@ interface LessonPairHeaderProps {
 
 export function LessonPairHeader({ query, differsMost }: LessonPairHeaderProps): ReactNode {
   return (
-    <div className="target-header row wrap apart">
+    <div className="target-header row wrap justify-between">
       <p>
         <b>{query === undefined ? "" : `Search for “${query.label}”`}</b>
-        {differsMost ? <span className="target-detail quiet"> (the biggest disagreement)</span> : null}
+        {differsMost ? <span className="target-detail muted"> (the biggest disagreement)</span> : null}
       </p>
       <IndexNote />
     </div>
@@ -82,7 +82,7 @@ export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode 
   const label = useView(({ query }) => query.label);
   return (
     <div className="target-header row wrap">
-      <MapSearchField className="spreads" showsLabel names={FIELD_NAMES} />
+      <MapSearchField className="grow-wide" showsLabel names={FIELD_NAMES} />
       {isByItem ? <b>{label}</b> : null}
       <Button onClick={onExample}>Look for a difference</Button>
       {onReplay === undefined ? null : <Button onClick={onReplay}>Replay</Button>}

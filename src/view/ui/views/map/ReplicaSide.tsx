@@ -70,7 +70,7 @@ function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps)
         </p>
       )}
       {top === undefined ? null : (
-        <p className="quiet target-detail">
+        <p className="muted target-detail">
           {route === undefined ? explainMissingPath(shownName(replicaId), true) : describeRoute(route, target)}
           {isStuck ? " No link leads closer." : ""}
           {hasTwoModels && faults.skipped > 0 ? " Items with the other model’s embeddings cannot be found." : ""}
@@ -83,7 +83,7 @@ function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps)
 /** Everything that the picture shows, for screen readers. */
 function Transcript({ search: { items, path } }: Pick<Side, "search">): ReactNode {
   return (
-    <div className="only-read">
+    <div className="sr-only">
       <ul aria-label="Results and missed matches">
         {items.map((item) => (
           <li key={item.id}>
@@ -161,8 +161,8 @@ export function ReplicaSide({
         ) : null}
         {isFinished ? <Transcript search={search} /> : null}
         {isFinished || start === undefined ? null : (
-          <p className="quiet">
-            {name}’s search starts at {startName === "" ? "an item" : <b className="ink">{startName}</b>}, with
+          <p className="muted">
+            {name}’s search starts at {startName === "" ? "an item" : <b className="text-main">{startName}</b>}, with
             similarity {formatSimilarity(start.score, target.decimals)}.
           </p>
         )}

@@ -143,7 +143,7 @@ export function SearchPair({ scene, pair, isLesson }: SearchPairProps): ReactNod
         (isLesson ? "Searching…" : "Enter a query to send to both replicas."))
       : `Could not search the replicas: ${problem}`;
   return (
-    <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isLesson ? "" : undefined}>
+    <div className="target-pair column no-focus-ring" ref={root} tabIndex={-1} data-told={isLesson ? "" : undefined}>
       {isLesson ? (
         <LessonPairHeader
           query={paired?.chosenQuery}
@@ -160,10 +160,10 @@ export function SearchPair({ scene, pair, isLesson }: SearchPairProps): ReactNod
           onReplay={hopCount === 0 ? undefined : () => setReplays(replays + 1)}
         />
       )}
-      <div className="target-ruler cover" ref={observe} />
+      <div className="target-ruler fill-parent" ref={observe} />
       <div className="target-sides" data-arrangement={chooseArrangement(size, isLesson)}>
         {pairScene === undefined ? (
-          <p className="quiet whole-row at-middle to-middle" role="status">
+          <p className="muted whole-row self-centre text-centre" role="status">
             {status}
           </p>
         ) : (
@@ -183,7 +183,7 @@ export function SearchPair({ scene, pair, isLesson }: SearchPairProps): ReactNod
       {pairScene?.omittedCount ? (
         <p className="note">Of the items far from the query, {formatCount(pairScene.omittedCount)} are not drawn.</p>
       ) : null}
-      <p className="only-read" role="status">
+      <p className="sr-only" role="status">
         {isLesson || playback.hops < Number.POSITIVE_INFINITY
           ? ""
           : sides.map(({ search }) => describeRecall(search)).join(". ")}

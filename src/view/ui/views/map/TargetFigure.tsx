@@ -171,7 +171,14 @@ export function TargetFigure({
   ];
   return (
     <div className="target-figure" ref={observe}>
-      <svg className="cover" width={width} height={height} role="img" aria-label={label} strokeWidth={markSize / 3.2}>
+      <svg
+        className="fill-parent"
+        width={width}
+        height={height}
+        role="img"
+        aria-label={label}
+        strokeWidth={markSize / 3.2}
+      >
         <circle className="target-disc" cx={centre.x} cy={centre.y} r={scale + markSize} />
         {target.rings.map(({ score, radius }) => (
           <circle key={score} className="target-ring" cx={centre.x} cy={centre.y} r={radius * scale} />

@@ -96,7 +96,7 @@ export function TargetLegend({ searches, isRevealed, hasHops }: TargetLegendProp
   const hasGraph = searches.some(({ path }) => path?.graph !== undefined);
   const hasPath = searches.some(({ path }) => path !== undefined);
   return (
-    <ul className="target-legend line wrap quiet" aria-label="Legend of the searches">
+    <ul className="target-legend flex wrap muted" aria-label="Legend of the searches">
       <LegendEntry shape="query">query: closer is more similar</LegendEntry>
       {hasHops && isRevealed ? (
         <>

@@ -20,7 +20,7 @@ function Ring(): ReactNode {
   useReportViewReady(config !== undefined);
   if (config === undefined) return null;
   if (frame?.config.placement !== "ring") {
-    return <p className="centre rows quiet">This cluster does not use consistent hashing, so it has no ring.</p>;
+    return <p className="place-centre stack muted">This cluster does not use consistent hashing, so it has no ring.</p>;
   }
   const ring = buildHashRing(frame, config);
   const virtualNodes = progress && getCurrentScene(progress)?.virtualNodes;
@@ -55,7 +55,7 @@ export default function HashRingDiagram(): ReactNode {
   // A lesson introduces the rule in its own time.
   const note = useView((state) => (selectLessonProgress(state) === undefined ? describePlacement(state) : undefined));
   return (
-    <DiagramFrame name="Hash ring" title="Hash ring" note={note && <p className="quiet">{note}</p>}>
+    <DiagramFrame name="Hash ring" title="Hash ring" note={note && <p className="muted">{note}</p>}>
       <Ring />
     </DiagramFrame>
   );

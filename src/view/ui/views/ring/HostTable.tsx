@@ -5,13 +5,13 @@ import type { HashRing, PlacementChange } from "./hashRing.ts";
 
 function HostedShards({ before, after, machine }: PlacementChange & { readonly machine: MachineId }) {
   const hostedShards = after.flatMap((hosts, shard) => (hosts.includes(machine) ? [shard] : []));
-  if (hostedShards.length === 0) return <span className="quiet">none</span>;
+  if (hostedShards.length === 0) return <span className="muted">none</span>;
   return hostedShards.map((shard) => {
     const hasMoved = !before[shard]?.includes(machine);
     return (
       <span key={shard} className="hash-ring-shard" data-moved={hasMoved ? "" : undefined}>
         {shardName(shard)}
-        <span className="only-read">{hasMoved ? " (moved), " : ", "}</span>
+        <span className="sr-only">{hasMoved ? " (moved), " : ", "}</span>
       </span>
     );
   });
@@ -32,7 +32,7 @@ export function HostTable({ ring, hasModulo }: { readonly ring: HashRing; readon
         <thead>
           <tr>
             <th scope="col">
-              <span className="only-read">Machine</span>
+              <span className="sr-only">Machine</span>
             </th>
             {columns.map(({ heading }) => (
               <th key={heading} scope="col">
@@ -55,7 +55,7 @@ export function HostTable({ ring, hasModulo }: { readonly ring: HashRing; readon
         </tbody>
       </table>
       {columns.some(({ change }) => countMoves(change) > 0) ? (
-        <p className="quiet">Circled shards came from another machine.</p>
+        <p className="muted">Circled shards came from another machine.</p>
       ) : null}
     </div>
   );

@@ -10,7 +10,7 @@ function RingShare({ ring, machine }: { readonly ring: RingLayout; readonly mach
   // An even share fills a third of the cell.
   const width = `${Math.min(60, (100 * fraction * ring.machines.length) / 3)}%`;
   return (
-    <td className="digits unbroken">
+    <td className="tabular-nums nowrap">
       <span className="hash-ring-share" style={{ width }} /> {Math.round(100 * fraction)}%
     </td>
   );
@@ -45,7 +45,7 @@ export function VirtualNodes({ actual, alternative }: VirtualNodesProps): ReactN
           <thead>
             <tr>
               <th scope="col">
-                <span className="only-read">Machine</span>
+                <span className="sr-only">Machine</span>
               </th>
               <th scope="col">Share with {plural(actual.virtualNodes, "point")}</th>
               <th scope="col">Share with {points}</th>

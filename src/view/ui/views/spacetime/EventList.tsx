@@ -43,11 +43,11 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
             {event.id === firstAhead ? <p className="note strong">Later than the clock:</p> : null}
             <button
               type="button"
-              className="spacetime-event inverts row small wide round target"
+              className="spacetime-event inverts row small full-width rounded tap-target"
               aria-pressed={chosen?.kind === "event" && chosen.event === event.id}
               onClick={() => onChoose(event)}
             >
-              <span className="fixed faint to-right">{formatClock(event.at)}</span>
+              <span className="flex-none faint text-right">{formatClock(event.at)}</span>
               <span>
                 {describeDiagramEvent(
                   event,

@@ -98,7 +98,7 @@ function SelectionDetails({ diagram }: { readonly diagram: SpacetimeStore }) {
   const about = chosen && describeSelection(chosen, passage, context);
   if (about === undefined) return null;
   return (
-    <section className="pad-y-1 rows line-below" aria-label="Selection">
+    <section className="pad-y-1 stack border-below" aria-label="Selection">
       <p>{about.words}</p>
       <div className="buttons">
         <Button kind="main" onClick={() => askWhy(about.question)}>
@@ -216,12 +216,12 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
     view?.show(at);
   };
   return (
-    <section className="spacetime rows gap-0 line-above" aria-label="Space-time diagram">
+    <section className="spacetime stack gap-0 border-above" aria-label="Space-time diagram">
       {hasStage ? null : <CompactCluster />}
       <Toolbar diagram={diagram} view={view} isNarrow={isNarrow} />
       <div className="relative">
         <div
-          className="spacetime-surface cover"
+          className="spacetime-surface fill-parent"
           ref={surface}
           role="slider"
           tabIndex={0}
@@ -232,11 +232,11 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
           aria-description="Arrow keys pan, plus and minus zoom, and End returns to the playhead. The events are listed after the diagram."
           onKeyDown={onKey}
         >
-          <canvas className="cover wide tall" ref={canvas} />
+          <canvas className="fill-parent full-width full-height" ref={canvas} />
         </div>
         <p className="spacetime-hint small raised" ref={hint} aria-hidden="true" />
       </div>
-      <div className="scroller line-above pad-y-2 pad-x-3">
+      <div className="scroll-y border-above pad-y-2 pad-x-3">
         <SelectionDetails diagram={diagram} />
         <WhyAnswer
           answer={answer}

@@ -68,7 +68,7 @@ export function Toolbar({ diagram, view, isNarrow }: ToolbarProps) {
   return (
     <div
       ref={bar}
-      className="whole-row row gap-0 wrap raised line-below pad-y-1 pad-x-2"
+      className="whole-row row gap-0 wrap raised border-below pad-y-1 pad-x-2"
       role="toolbar"
       aria-label="Space-time diagram"
       tabIndex={-1}
@@ -98,7 +98,7 @@ export function Toolbar({ diagram, view, isNarrow }: ToolbarProps) {
         <LocateFixed size={16} aria-hidden="true" />
       </TooltipButton>
       <ExportButtons view={view} />
-      <div className="row gap-0 last">
+      <div className="row gap-0 push-right">
         {isNarrow ? null : (
           <>
             <TooltipButton

@@ -29,14 +29,18 @@ function Steps({ reasons, context, onGo }: StepsProps) {
             {event === undefined ? (
               <span className="small">{words}</span>
             ) : (
-              <button type="button" className="why-go row small wide round target" onClick={() => onGo(reason)}>
-                {at === undefined ? null : <span className="fixed faint to-right">{formatClock(at)}</span>}
+              <button
+                type="button"
+                className="why-go row small full-width rounded tap-target"
+                onClick={() => onGo(reason)}
+              >
+                {at === undefined ? null : <span className="flex-none faint text-right">{formatClock(at)}</span>}
                 <span>{isRepeated ? `${words} (see above)` : words}</span>
               </button>
             )}
             {causes.length === 0 ? null : (
               <>
-                <span className="pad-x-4 faint fine block">because</span>
+                <span className="pad-x-4 faint small-font block">because</span>
                 <Steps reasons={causes} context={context} onGo={onGo} />
               </>
             )}
@@ -71,7 +75,7 @@ function ExplanationText({
         </p>
       )}
       <details open>
-        <summary className="fine">Step by step</summary>
+        <summary className="small-font">Step by step</summary>
         <Steps reasons={[explanation.reason]} context={context} onGo={onGo} />
       </details>
     </>
@@ -89,8 +93,8 @@ interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
 export function WhyAnswer({ answer, context, onGo, onClose, onFurther }: WhyAnswerProps) {
   if (answer.kind === "none") return null;
   return (
-    <section className="rows line-below pad-y-1" aria-label="Why" aria-live="polite">
-      <div className="row wrap apart">
+    <section className="stack border-below pad-y-1" aria-label="Why" aria-live="polite">
+      <div className="row wrap justify-between">
         <h3 className="medium">Why?</h3>
         <Button kind="quiet" onClick={onClose}>
           Close

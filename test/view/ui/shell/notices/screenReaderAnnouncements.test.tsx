@@ -104,7 +104,7 @@ describe("the live region", () => {
 
   it("announces the narration, and individual events only while the Events tab is open", async () => {
     const { store } = await renderApp({ shows: "plain" });
-    const region = document.querySelector(".only-read[aria-live]");
+    const region = document.querySelector(".sr-only[aria-live]");
     const turn = (replicaId: typeof r1) => {
       act(() => store.patchState(({ feed }) => ({ feed: [...feed, done({ kind: "pause", replicaId })] })));
       act(() => vi.advanceTimersByTime(2_000));

@@ -27,7 +27,7 @@ type LabelsByName = ReadonlyMap<string, readonly string[]>;
 
 /** Returns an element's visible words, ignoring numbers and ids. */
 function wordsIn(node: Node): readonly string[] {
-  if (node instanceof Element && node.matches("[hidden], [display=none], .only-read")) return [];
+  if (node instanceof Element && node.matches("[hidden], [display=none], .sr-only")) return [];
   // The first replica's log has this caption whatever the answer is.
   if (node instanceof Text && node.data === "log") return [];
   if (node instanceof Text) return node.data.match(/\b[a-z]{3,}\b/g) ?? [];

@@ -27,10 +27,10 @@ export function ElectionsRow({ row, context, isAfterPlayhead }: ElectionsRowProp
   return (
     <EventLine event={events[0]} isAfterPlayhead={isAfterPlayhead}>
       <div>
-        <div className="line gap-0 tops">
+        <div className="flex gap-0 items-start">
           <button
             type="button"
-            className="event-fold round pad-y-1"
+            className="event-fold rounded pad-y-1"
             aria-expanded={isOpen}
             aria-controls={isOpen ? listId : undefined}
             onClick={() => setOpen(!isOpen)}
@@ -41,7 +41,7 @@ export function ElectionsRow({ row, context, isAfterPlayhead }: ElectionsRowProp
           <WhyButton question={{ kind: "fact", at, sequence }} eventText={text} />
         </div>
         {isOpen ? (
-          <ol className="pad-y-1 pad-x-3 quiet plain" id={listId} aria-label="Failed elections, newest first">
+          <ol className="pad-y-1 pad-x-3 muted regular" id={listId} aria-label="Failed elections, newest first">
             {events
               .slice(-MAX_LISTED_EVENTS)
               .toReversed()

@@ -42,16 +42,16 @@ interface EventLineProps {
 }
 
 /** Lost writes are red instead. */
-const CLASS_BY_IMPORTANCE = { turn: "ink strong", step: "quiet", routine: "faint" } as const;
+const CLASS_BY_IMPORTANCE = { turn: "text-main strong", step: "muted", routine: "faint" } as const;
 
 /** A row in the list of events: the time of `event`, followed by `children`. */
 export function EventLine({ event, isAfterPlayhead, isWarning, children }: EventLineProps) {
   return (
     <li
-      className={`rows pairs small ${isAfterPlayhead ? "faint" : isWarning ? "warning strong" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
+      className={`stack label-grid small ${isAfterPlayhead ? "faint" : isWarning ? "warning strong" : isLossOrViolation(event) ? "lost strong" : CLASS_BY_IMPORTANCE[getEventImportance(event)]}`}
     >
-      {isAfterPlayhead ? <span className="only-read">Upcoming: </span> : null}
-      <span className="faint to-right">{formatClock(event.at)}</span>
+      {isAfterPlayhead ? <span className="sr-only">Upcoming: </span> : null}
+      <span className="faint text-right">{formatClock(event.at)}</span>
       {children}
     </li>
   );

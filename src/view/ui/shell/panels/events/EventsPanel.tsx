@@ -28,7 +28,7 @@ function Omitted({ count, side }: { readonly count: number; readonly side: "olde
 function PlayheadMarker() {
   const clock = useView((state) => formatClock(state.virtualNow));
   return (
-    <li className="event-now inverts round strong small pad-y-1 pad-x-2" data-chosen="">
+    <li className="event-now inverts rounded strong small pad-y-1 pad-x-2" data-chosen="">
       You are here, at {clock}
     </li>
   );
@@ -71,7 +71,7 @@ function Rows({ rows, sequence }: RowsProps) {
   const isLater = (row: FeedRow) => getRowBounds(row).last.sequence > (sequence ?? Number.POSITIVE_INFINITY);
   const firstPast = rows.findIndex((row) => !isLater(row));
   return (
-    <ol className="rows gap-1 pad-y-2" aria-label="Events, newest first" ref={list}>
+    <ol className="stack gap-1 pad-y-2" aria-label="Events, newest first" ref={list}>
       {rows.map((row, index) => (
         <Fragment key={getRowBounds(row).first.sequence}>
           {sequence !== undefined && index === firstPast ? <PlayheadMarker /> : null}
@@ -97,11 +97,11 @@ export default function EventsPanel() {
   const { visibleRows, older, newer } = sliceRowsAround(rows, lastEventSequence, MAX_VISIBLE_ROWS);
   return (
     <>
-      <div className="line-below">
+      <div className="border-below">
         <SwitchField label="Include acknowledgements and responses" isOn={showsRoutineEvents} onChange={showRoutine} />
       </div>
       {visibleRows.length === 0 ? (
-        <p className="rows quiet starts pad-y-2">No notable events yet. {firstFault} to see what happens.</p>
+        <p className="stack muted justify-start pad-y-2">No notable events yet. {firstFault} to see what happens.</p>
       ) : (
         <>
           <Omitted count={newer} side="newer" />

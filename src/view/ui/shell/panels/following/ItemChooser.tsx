@@ -44,9 +44,9 @@ export function ItemChooser({ label, item, list, problemId }: ItemChooserProps):
   return (
     <>
       {payload === undefined ? null : <ProductImage payload={payload} />}
-      <div className="grow narrow">
+      <div className="grow min-w-0">
         <select
-          className="write-item bare wide block one-line ink strong"
+          className="write-item unstyled full-width block truncate text-main strong"
           aria-label={label}
           aria-describedby={list.problem && problemId}
           value={chosenId}
@@ -60,7 +60,7 @@ export function ItemChooser({ label, item, list, problemId }: ItemChooserProps):
             </option>
           ))}
         </select>
-        <p className="small quiet one-line pad-x-1">{item && describeContent(item)}</p>
+        <p className="small muted truncate pad-x-1">{item && describeContent(item)}</p>
       </div>
     </>
   );

@@ -21,9 +21,9 @@ function ColourFields({ fields, problems, onChange }: ItemFieldsProps) {
   return (
     <Field label="Colour" problem={problems.hex}>
       {(control) => (
-        <span className="line">
+        <span className="flex">
           <input
-            className="box fixed target"
+            className="box flex-none tap-target"
             type="color"
             aria-label="Pick a colour"
             value={/^#[0-9a-f]{6}$/i.test(fields.hex) ? fields.hex : "#000000"}
@@ -55,7 +55,7 @@ function ProductFields({ fields, problems, categories, onChange }: ItemFieldsPro
         value={fields.description}
         onText={(description) => onChange({ description })}
       />
-      <div className="line">
+      <div className="flex">
         <SelectField
           label="Category"
           value={fields.category}

@@ -97,7 +97,7 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
   return (
     <form
       ref={form}
-      className="rows gap-1 one-column"
+      className="stack gap-1 one-column"
       aria-label={title}
       noValidate
       onSubmit={(event) => void submit(event)}

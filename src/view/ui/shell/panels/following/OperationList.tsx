@@ -50,18 +50,18 @@ function OperationRow({ operation, replicaCount }: OperationRowProps): ReactNode
   const { text, tone } = describeEnding(operation, replicaCount);
   const line = (
     <>
-      <span className={operation.isBackground ? "quiet" : "strong"}>
+      <span className={operation.isBackground ? "muted" : "strong"}>
         {describeOperation(operation)}
         {operation.isBackground ? <span className="small"> (other traffic)</span> : null}
       </span>{" "}
-      <span className={`last ${tone}`}>{text}</span>
+      <span className={`push-right ${tone}`}>{text}</span>
     </>
   );
   if (receipt === undefined) return <li className="write-operation row wrap">{line}</li>;
   return (
     <li>
       <details>
-        <summary className="write-operation row wrap wide">{line}</summary>
+        <summary className="write-operation row wrap full-width">{line}</summary>
         <ReceiptDetails receipt={receipt} />
       </details>
       {receipt.outcome === "unknown" ? <RetryOffer receipt={receipt} /> : null}
@@ -80,7 +80,7 @@ export function OperationList({ item }: { readonly item: FollowedItem | undefine
   return (
     <section
       ref={list}
-      className="write-operations column upwards line-above"
+      className="write-operations column column-reverse border-above"
       data-tall={hasOpenRow || offersRetry ? "" : undefined}
       onToggle={({ currentTarget }) => setHasOpenRow(currentTarget.querySelector("[open]") !== null)}
       aria-label="Writes and reads"

@@ -42,7 +42,7 @@ function PriceForm({ item, client, children }: RequestProps & { readonly childre
   };
   return (
     <form
-      className="write-requests rows"
+      className="write-requests stack"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
@@ -81,7 +81,7 @@ export function RequestControls({ item, client, hasPrice }: RequestProps & { rea
   const readButton = <Button {...ariaButtonProps(item !== undefined, sendRead)}>Read</Button>;
   return (
     <>
-      <div className="write-route row wrap apart gap-1">
+      <div className="write-route row wrap justify-between gap-1">
         <ClientChooser client={client} />
         <SelectField
           isInline

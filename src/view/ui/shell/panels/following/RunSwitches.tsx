@@ -37,7 +37,7 @@ export function RunSwitches(): ReactNode {
   const { perform } = useAction("traffic");
   if (config === undefined) return null;
   return (
-    <div className="write-switches rows halves line-above">
+    <div className="write-switches stack two-columns border-above">
       <SwitchField label="Other traffic" isOn={hasTraffic(config.workload)} onChange={perform} />
       {hasLeader(config.cluster) ? null : <RepairSwitches settings={leaderlessConfigOf(config.cluster)} />}
     </div>

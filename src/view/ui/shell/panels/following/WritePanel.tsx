@@ -56,20 +56,20 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
     if (id !== undefined) void sendItemRequest(services, { kind: "write", client, draft: { kind: "delete", id } });
   };
   const link = (name: string, isAllowed: boolean, press: () => void): ReactNode => (
-    <button type="button" name={name} className="link-button target quiet" {...ariaButtonProps(isAllowed, press)}>
+    <button type="button" name={name} className="link-button tap-target muted" {...ariaButtonProps(isAllowed, press)}>
       {name}
     </button>
   );
   return (
     <>
-      <div className="write-head row fixed gap-1">
+      <div className="write-head row flex-none gap-1">
         {form === undefined ? (
           <ItemChooser label={noun} item={item} list={list} problemId={problemId} />
         ) : (
           <h3 className="large">{form.title}</h3>
         )}
       </div>
-      <div className="write-body panel-body column grow relative scroller">
+      <div className="write-body panel-body column grow relative scroll-y">
         {list.problem === undefined ? null : <FieldError id={problemId}>{list.problem}</FieldError>}
         {form === undefined ? (
           <>
@@ -119,9 +119,9 @@ export default function WritePanel(): ReactNode {
     );
   return (
     <>
-      <h2 className="only-read">Write</h2>
+      <h2 className="sr-only">Write</h2>
       <DatasetPanel key={isImportedDataset(dataset) ? dataset.digest : dataset} dataset={dataset} />
-      <div className="panel-steps panel-body fixed line-above pad-y-2">
+      <div className="panel-steps panel-body flex-none border-above pad-y-2">
         <StepControls hasItem />
       </div>
     </>

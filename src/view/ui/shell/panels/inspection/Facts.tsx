@@ -8,10 +8,10 @@ interface FactsProps {
 }
 
 export function Facts({ table: { title, columns, rows }, isComparison }: FactsProps): ReactNode {
-  if (rows.length === 0) return <p className="quiet">{title}: none</p>;
+  if (rows.length === 0) return <p className="muted">{title}: none</p>;
   return (
-    <table className="inspector-facts facts wide digits">
-      <caption className={isComparison ? "only-read" : "bold"}>{title}</caption>
+    <table className="inspector-facts data-table full-width tabular-nums">
+      <caption className={isComparison ? "sr-only" : "bold"}>{title}</caption>
       <thead>
         <tr>
           {columns.map((column) => (
@@ -24,7 +24,7 @@ export function Facts({ table: { title, columns, rows }, isComparison }: FactsPr
       <tbody>
         {[...rows.entries()].map(([rowIndex, [name, ...cells]]) => (
           <tr key={rowIndex}>
-            <th scope="row" className="plain unbroken">
+            <th scope="row" className="regular nowrap">
               {name}
             </th>
             {columns.slice(1).map((column, index) => (

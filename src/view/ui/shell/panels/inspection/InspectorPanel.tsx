@@ -19,7 +19,7 @@ function MessageDetails({ text: { fields, rule, recordTable } }: { readonly text
   return (
     <>
       {fields && <Facts table={fields} isComparison />}
-      {rule && <p className="quiet">{rule}</p>}
+      {rule && <p className="muted">{rule}</p>}
       {recordTable && <Facts table={recordTable} />}
     </>
   );
@@ -28,11 +28,11 @@ function MessageDetails({ text: { fields, rule, recordTable } }: { readonly text
 function ReplicaDetails({ text: { facts, tables } }: { readonly text: ReplicaText }): ReactNode {
   return (
     <>
-      <dl className="inspector-state rows digits">
+      <dl className="inspector-state stack tabular-nums">
         {facts.map(([name, value]) => (
-          <div key={name} className="line apart line-below">
+          <div key={name} className="flex justify-between border-below">
             <dt>{name}</dt>
-            <dd className="bold to-right">{value}</dd>
+            <dd className="bold text-right">{value}</dd>
           </div>
         ))}
       </dl>
@@ -66,15 +66,15 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
   const { title = "Inspector", status = problem } = message ?? replica ?? {};
   return (
     <>
-      <div className="inspector-head fixed line-below">
-        <h2 ref={heading} className="bold unringed" tabIndex={-1}>
+      <div className="inspector-head flex-none border-below">
+        <h2 ref={heading} className="bold no-focus-ring" tabIndex={-1}>
           {title}
         </h2>
-        <p className="quiet digits">{status}</p>
+        <p className="muted tabular-nums">{status}</p>
       </div>
       <div
         ref={body}
-        className="inspector-body panel-body column grow relative scroller"
+        className="inspector-body panel-body column grow relative scroll-y"
         role="group"
         aria-label="Details"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the tables.
@@ -87,7 +87,7 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
         {answer && <MessageList />}
       </div>
       {isInLesson ? null : (
-        <div className="panel-steps panel-body fixed line-above pad-y-2">
+        <div className="panel-steps panel-body flex-none border-above pad-y-2">
           <StepControls />
         </div>
       )}

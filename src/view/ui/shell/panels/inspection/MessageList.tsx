@@ -15,9 +15,9 @@ export function MessageList(): ReactNode {
   const { frames } = services;
   const subscribe = useCallback((notify: () => void) => frames.subscribe(notify), [frames]);
   const frame = useSyncExternalStore(subscribe, () => (frames.latest?.isPlaying ? undefined : frames.latest));
-  if (frame === undefined) return <p className="quiet">Pause to choose a message.</p>;
+  if (frame === undefined) return <p className="muted">Pause to choose a message.</p>;
   const flights = sortByInterest(frame);
-  if (flights.length === 0) return <p className="quiet">No message is in flight.</p>;
+  if (flights.length === 0) return <p className="muted">No message is in flight.</p>;
   return (
     <div>
       <h3 className="inspector-subtitle bold">
@@ -28,7 +28,7 @@ export function MessageList(): ReactNode {
           <li key={flight.id}>
             <button
               type="button"
-              className="link-button target"
+              className="link-button tap-target"
               onClick={() => openInspector(services, identifyMessage(flight))}
             >
               {shownName(flight.from)} → {shownName(flight.to)}: {flight.summary && labelMessage(flight.summary)}

@@ -26,7 +26,7 @@ function WordMatch(): ReactNode {
     rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? tokenize(payload.text) : [])),
   );
   const isUnrelated = rows.length > 0 && !words.some(([word]) => resultWords.has(word));
-  return isUnrelated ? <b className="ink">No result has your keywords.</b> : "Matches words.";
+  return isUnrelated ? <b className="text-main">No result has your keywords.</b> : "Matches words.";
 }
 
 export function EmbedderNote(): ReactNode {

@@ -13,7 +13,7 @@ export function FollowedTag({ id }: { readonly id: string }): ReactNode {
   return isFollowed ? (
     <>
       {" "}
-      <span className="result-followed small strong round pad-x-1 unbroken">followed</span>
+      <span className="result-followed small strong rounded pad-x-1 nowrap">followed</span>
     </>
   ) : null;
 }
@@ -34,7 +34,7 @@ export function FollowedRanks(): ReactNode {
   const ranks = id && comparison && describeRanks(id, comparison, longer);
   if (name === undefined || !ranks) return null;
   return (
-    <p className="search-source breaks">
+    <p className="search-source wrap-anywhere">
       {name}: <b className="block strong">{ranks}</b>
     </p>
   );

@@ -59,7 +59,7 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
   const diagram = useMemo(() => layoutHnswDiagram(path, DIAGRAM_WIDTH), [path]);
   return (
     <svg
-      className="search-path-picture wide block"
+      className="search-path-picture full-width block"
       viewBox={`0 0 ${diagram.width} ${diagram.height}`}
       role="img"
       aria-label={summarizePath(path)}
@@ -77,7 +77,7 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
       ))}
       {diagram.descent === "" ? null : <path className="search-path-descent" d={diagram.descent} />}
       {diagram.bands.map(({ layer, nodes, top }) => (
-        <text key={layer} className="search-path-label fine" x={8} y={top + 15}>
+        <text key={layer} className="search-path-label small-font" x={8} y={top + 15}>
           {`Layer ${layer}, ${nodes.toLocaleString("en-US")} ${nodes === 1 ? "node" : "nodes"}`}
         </text>
       ))}
@@ -104,7 +104,7 @@ export default function HnswSearchPath({ comparison }: { readonly comparison: Se
   const isAlive = comparison.answers.find((answer) => answer.replicaId === chosenId)?.alive !== false;
   if (chosenId === undefined) return null;
   return (
-    <section className="part rows" aria-label="Search path">
+    <section className="divided stack" aria-label="Search path">
       <SelectField
         label="Index of replica"
         isInline

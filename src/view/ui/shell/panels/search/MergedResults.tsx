@@ -66,11 +66,11 @@ export function MergedResults(props: MergedResultsProps): ReactNode {
           value={item && shard !== undefined && formatProductValue(item.payload)}
           note={
             <>
-              {shard === undefined ? null : <span className="quiet">shard {shardName(shard)} </span>}
+              {shard === undefined ? null : <span className="muted">shard {shardName(shard)} </span>}
               {fault === undefined || hidesMarks ? null : props.losses?.get(id) === "lost" ? (
                 <span className="lost strong">write lost</span>
               ) : (
-                <span className="flagged">{props.losses?.has(id) ? "write at risk" : fault}</span>
+                <span className="stale-value">{props.losses?.has(id) ? "write at risk" : fault}</span>
               )}
             </>
           }

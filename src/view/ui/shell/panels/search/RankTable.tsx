@@ -49,7 +49,7 @@ function Move({ shift, isReordered }: SearchCell) {
   return (
     <>
       <Icon isDown={shift > 0} />
-      <span className="only-read"> {isReordered ? "moved" : "shifted by a result above"}</span>
+      <span className="sr-only"> {isReordered ? "moved" : "shifted by a result above"}</span>
     </>
   );
 }
@@ -71,20 +71,20 @@ function Cell({ cell, whyQuestion, rowScore }: CellProps & { readonly rowScore: 
   const similarity = formatSimilarity(cell.score ?? rowScore);
   if (!cell.alive) {
     return (
-      <td className="search-cell to-middle quiet">
+      <td className="search-cell text-centre muted">
         <span aria-hidden="true">·</span>
-        <span className="only-read">down</span>
+        <span className="sr-only">down</span>
       </td>
     );
   }
   return (
-    <td className="search-cell to-middle quiet">
+    <td className="search-cell text-centre muted">
       <Mark cell={cell} whyQuestion={whyQuestion} />
       <Move {...cell} />
-      {cell.mark === undefined ? null : <span className="only-read"> {MARK_NAMES[cell.mark]}</span>}
+      {cell.mark === undefined ? null : <span className="sr-only"> {MARK_NAMES[cell.mark]}</span>}
       {similarity === formatSimilarity(rowScore) ? null : (
-        <span className="block strong ink">
-          <span className="only-read">, similarity</span> {similarity}
+        <span className="block strong text-main">
+          <span className="sr-only">, similarity</span> {similarity}
         </span>
       )}
     </td>
@@ -96,16 +96,16 @@ function ItemName({ row: { item, score } }: { readonly row: SearchRow }) {
   return (
     <button
       type="button"
-      className="search-item row wide ink"
+      className="search-item row full-width text-main"
       onClick={() => services.store.getState().openResult(item)}
     >
       <Swatch payload={item.payload} />
-      <span className="breaks grow narrow">
+      <span className="wrap-anywhere grow min-w-0">
         {item.payload.name}
         <FollowedTag id={item.id} />
       </span>{" "}
-      <span className="quiet unbroken pad-x-1">
-        <span className="only-read">similarity</span> {formatSimilarity(score)}
+      <span className="muted nowrap pad-x-1">
+        <span className="sr-only">similarity</span> {formatSimilarity(score)}
       </span>
     </button>
   );
@@ -135,7 +135,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
     return (
       <tr {...highlightProps}>
         <td className="faint pad-x-1">{row.rank}</td>
-        <th className="search-name plain" scope="row">
+        <th className="search-name regular" scope="row">
           <ItemName row={row} />
         </th>
         {cells}
@@ -145,7 +145,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
   return (
     <>
       <tr {...highlightProps}>
-        <th className="search-name plain" scope="row" colSpan={row.cells.length + 2}>
+        <th className="search-name regular" scope="row" colSpan={row.cells.length + 2}>
           <div className="row">
             <span className="faint">{row.rank}</span>
             <ItemName row={row} />
@@ -170,15 +170,15 @@ function Head({ columns, total, isNarrow }: HeadProps) {
   return (
     <thead>
       <tr>
-        <th className="plain faint" colSpan={2} scope="col">
-          <span className="row apart">
+        <th className="regular faint" colSpan={2} scope="col">
+          <span className="row justify-between">
             {isNarrow ? "top" : "correct top"} {total} {isNarrow ? null : <span className="pad-x-1">similarity</span>}
           </span>
         </th>
         {columns.map(({ replicaId, alive }) => (
-          <th key={replicaId} className="search-cell strong to-middle" scope="col">
+          <th key={replicaId} className="search-cell strong text-centre" scope="col">
             {alive ? shownName(replicaId) : <s>{shownName(replicaId)}</s>}
-            {alive ? null : <span className="only-read"> down</span>}
+            {alive ? null : <span className="sr-only"> down</span>}
           </th>
         ))}
       </tr>
@@ -189,7 +189,7 @@ function Head({ columns, total, isNarrow }: HeadProps) {
         {columns.map(({ replicaId, alive, recall }) => (
           <td
             key={replicaId}
-            className={`to-middle ${isNarrow ? "" : "pad-x-1"} ${recall === total ? "quiet" : "bold"}`}
+            className={`text-centre ${isNarrow ? "" : "pad-x-1"} ${recall === total ? "muted" : "bold"}`}
           >
             {alive ? (isNarrow || total > 9 ? recall : `${recall}/${total}`) : "–"}
           </td>
@@ -207,7 +207,7 @@ function Differences({ columns }: { readonly columns: readonly SearchColumn[] })
   return (
     <ul className="search-differences row wrap small faint" aria-label="Differences">
       {columns.map((column) => (
-        <li key={column.replicaId} className={isAnswerWrong(column) ? "ink" : undefined}>
+        <li key={column.replicaId} className={isAnswerWrong(column) ? "text-main" : undefined}>
           <b>{shownName(column.replicaId)}</b>: {summarizeSearchFaults(column)}
         </li>
       ))}
@@ -225,7 +225,7 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
   const table = buildSearchTable(comparison);
   const { columns, extraRows, outOf, marks } = table;
   if (table.rows.length === 0 && extraRows.length === 0) {
-    return <p className="rows quiet starts pad-y-2">There are no acknowledged items to find.</p>;
+    return <p className="stack muted justify-start pad-y-2">There are no acknowledged items to find.</p>;
   }
   const rows = showsOnlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
   const hiddenCount = table.rows.length - rows.length;
@@ -236,8 +236,8 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
   return (
     <>
       {hasFaults ? <Differences columns={columns} /> : null}
-      <table className="search-table wide small">
-        <caption className="only-read">Rank of each item in each replica’s results</caption>
+      <table className="search-table full-width small">
+        <caption className="sr-only">Rank of each item in each replica’s results</caption>
         <Head columns={columns} total={outOf} isNarrow={isNarrow} />
         <tbody>
           {rows.map((row) => (
@@ -252,9 +252,9 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
           )}
         </tbody>
         {extraRows.length === 0 ? null : (
-          <tbody className="line-above">
+          <tbody className="border-above">
             <tr>
-              <th className="quiet plain" colSpan={columns.length + 2} scope="rowgroup">
+              <th className="muted regular" colSpan={columns.length + 2} scope="rowgroup">
                 Not in the correct top {outOf}
               </th>
             </tr>

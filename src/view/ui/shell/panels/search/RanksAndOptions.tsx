@@ -36,7 +36,7 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
       <p className="note">{describeReadPath(cluster)}</p>
       <p>Now: {policy.reason}</p>
       {searches.length === 0 ? null : (
-        <ol className="rows" aria-label="Client searches, newest first">
+        <ol className="stack" aria-label="Client searches, newest first">
           {searches.map((search) => (
             <li key={search.requestId}>
               <LinkButton onPress={() => notifyOnError(services, () => showSentSearch(services, search))}>
@@ -58,8 +58,8 @@ export default function RanksAndOptions(): ReactNode {
   if (comparison === undefined || config === undefined)
     return <ResultSourceCaption label="Preview:">searching…</ResultSourceCaption>;
   return (
-    <div className="rows gap-3 one-column pad-y-1">
-      <div className="part">
+    <div className="stack gap-3 one-column pad-y-1">
+      <div className="divided">
         <ResultSourceCaption label="Preview:">each replica’s own data.</ResultSourceCaption>
         <ResultsAnnouncer comparison={comparison} />
         <SearchControls />

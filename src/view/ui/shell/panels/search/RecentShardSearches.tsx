@@ -46,15 +46,15 @@ export default function RecentShardSearches() {
   ] as const;
   const last = answers.filter(({ outcome }) => outcome !== "skipped").toReversed();
   return (
-    <div className="rows gap-3">
+    <div className="stack gap-3">
       <h3>All searches so far</h3>
       <p className="note">Each search queries {probeText}, and the client sees the best results.</p>
       <SearchCounters figures={figures} />
       <h3>Recent searches</h3>
       {last.length === 0 ? (
-        <p className="rows quiet starts pad-y-2">No results yet.</p>
+        <p className="stack muted justify-start pad-y-2">No results yet.</p>
       ) : (
-        <ul className="rows">
+        <ul className="stack">
           {last.map((answer) => (
             <RecentSearch key={answer.number} answer={answer} />
           ))}

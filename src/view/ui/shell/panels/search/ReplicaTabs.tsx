@@ -65,7 +65,7 @@ export function ReplicaTabs({
   }
   return (
     <div
-      className="search-tabs rows"
+      className="search-tabs stack"
       style={{ gridTemplateColumns: `repeat(${Math.min(tabs.length, TABS_PER_ROW)}, minmax(0, 1fr))` }}
       role="tablist"
       tabIndex={-1}

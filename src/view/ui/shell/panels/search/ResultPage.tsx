@@ -26,7 +26,7 @@ function Explanation({ sentence, reason, isWrong }: ResultStory): ReactNode {
     return () => store.getState().explainResult(undefined);
   }, [store, sentence, reason, isWrong]);
   return (
-    <p className="quiet">
+    <p className="muted">
       Cosine similarity is 1 for equal vectors, and lower the more their bars differ. {sentence} {reason}
     </p>
   );
@@ -42,7 +42,7 @@ export default function ResultPage(): ReactNode {
   const item = isAsking ? undefined : openItem;
   const hasFigure = useView(({ query }) => item !== undefined && query.vector !== undefined);
   const { answer, problem = list.problem } = useResultVectors(item);
-  if (problem !== undefined || product === undefined) return <p className="quiet pad-y-2">{problem ?? "Loading…"}</p>;
+  if (problem !== undefined || product === undefined) return <p className="muted pad-y-2">{problem ?? "Loading…"}</p>;
   const explanation = answer && explainResult(answer.listing, answer.vectors);
   const stored = explanation?.heldVersion;
   const exists = answer === undefined || (stored ?? answer.vectors.latest) !== undefined;
@@ -56,7 +56,7 @@ export default function ResultPage(): ReactNode {
         ) : null}
         <ResultLinks itemId={product.id} shard={answer?.vectors.shard} exists={exists} />
       </div>
-      <div className="rows gap-3 one-column pad-y-1">
+      <div className="stack gap-3 one-column pad-y-1">
         {explanation && <Explanation {...explanation.story} />}
         {isOverview ? (
           <>

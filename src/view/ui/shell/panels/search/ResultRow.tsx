@@ -33,13 +33,13 @@ interface ResultRowProps {
 /** The bar runs from 0 to 1. A missing result has no bar, because its number is not the replica's. */
 function Similarity({ score, isAbsent }: { readonly score: number; readonly isAbsent: boolean }): ReactNode {
   return (
-    <span className="result-similarity quiet unbroken">
+    <span className="result-similarity muted nowrap">
       {isAbsent ? null : (
         <span className="result-bar" aria-hidden="true">
           <span style={{ width: `${100 * Math.max(0, score)}%` }} />
         </span>
       )}
-      <span className="result-measure only-read">similarity </span>
+      <span className="result-measure sr-only">similarity </span>
       {isAbsent ? "would be " : ""}
       {formatSimilarity(score)}
     </span>
@@ -62,23 +62,23 @@ export function ResultRow({
   const dataset = useView(selectDataset);
   const body = payload?.kind === "row" && formatTextBody(payload, current ?? initialItemPayload(dataset, id));
   return (
-    <li className="line line-above" data-wrong={isWrong || isAbsent ? "" : undefined} {...useItemHighlight(id)}>
+    <li className="flex border-above" data-wrong={isWrong || isAbsent ? "" : undefined} {...useItemHighlight(id)}>
       <Row
         type={onPress && "button"}
-        className="result wide ink"
+        className="result full-width text-main"
         data-absent={isAbsent ? "" : undefined}
         onClick={onPress}
       >
         {payload === undefined ? null : <ProductImage payload={payload} />}
-        <span className={`result-name breaks ${isWrong ? "strong" : ""}`}>
+        <span className={`result-name wrap-anywhere ${isWrong ? "strong" : ""}`}>
           {name}
           <FollowedTag id={id} />
-          {body ? <span className="result-body two-lines plain quiet"> {body}</span> : null}
+          {body ? <span className="result-body two-lines regular muted"> {body}</span> : null}
         </span>{" "}
-        {value ? <span className="result-value quiet unbroken">{value}</span> : null}{" "}
+        {value ? <span className="result-value muted nowrap">{value}</span> : null}{" "}
         <span className="result-details">
           {score === undefined ? null : <Similarity score={score} isAbsent={isAbsent === true} />}{" "}
-          {note === undefined ? null : <span className="result-note breaks">{note}</span>}
+          {note === undefined ? null : <span className="result-note wrap-anywhere">{note}</span>}
         </span>
       </Row>
     </li>
@@ -93,13 +93,13 @@ export function ResultSourceCaption({
   readonly children: ReactNode;
 }): ReactNode {
   return (
-    <p className="search-source quiet">
-      <b className="ink strong">{label}</b> {children}
+    <p className="search-source muted">
+      <b className="text-main strong">{label}</b> {children}
     </p>
   );
 }
 
 /** A message in place of the results. */
 export function NoResults({ children }: { readonly children: ReactNode }): ReactNode {
-  return <p className="quiet line-above pad-y-3">{children}</p>;
+  return <p className="muted border-above pad-y-3">{children}</p>;
 }

@@ -41,7 +41,7 @@ export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchCo
     setAnnouncement({ query, branch, text: formatAnnouncement(query.label, comparison) });
   }, [query, isAnswered, branch, comparison, staleComparison]);
   return (
-    <p className="only-read" role="status">
+    <p className="sr-only" role="status">
       {announcement?.query === query && announcement.branch === branch ? announcement.text : ""}
     </p>
   );

@@ -19,7 +19,7 @@ function NeighbourCount() {
     if (value !== undefined) store.getState().chooseResultCount(value);
   };
   return (
-    <label className="field-with-unit row target">
+    <label className="field-with-unit row tap-target">
       top
       <input
         className="field-input"
@@ -41,9 +41,9 @@ export function SearchControls() {
   const { store } = useServices();
   const showsOnlyDifferences = useView((state) => state.showsOnlyDifferences);
   return (
-    <div className="gap-3 pad-y-1 row wrap quiet fine">
+    <div className="gap-3 pad-y-1 row wrap muted small-font">
       <NeighbourCount />
-      <label className="row target">
+      <label className="row tap-target">
         <input
           type="checkbox"
           checked={showsOnlyDifferences}

@@ -25,7 +25,7 @@ export function SearchFooter({ onSend }: SearchFooterProps): ReactNode {
   if ((isTaught && isPresenting && !showsOptions) || (query.vector === undefined && !isOfShards)) return null;
   const canSend = (!isTaught || showsOptions || isOfShards) && query.vector !== undefined;
   return (
-    <div className="search-footer row wrap apart line-above">
+    <div className="search-footer row wrap justify-between border-above">
       <LinkButton
         isStandalone
         onPress={() => store.getState().showSearch({ page: showsOptions ? "results" : "options" })}

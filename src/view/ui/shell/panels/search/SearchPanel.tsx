@@ -41,9 +41,9 @@ function Suggestions(): ReactNode {
     return isByItem ? null : <SearchByItem data={dataset} focusRequests={0} isCompact={false} />;
   if (hasProblem) return null;
   return (
-    <div className="rows quiet starts pad-y-2">
+    <div className="stack muted justify-start pad-y-2">
       <p>Preview a search on every replica, and see where the results differ. Try</p>
-      <ul className="rows">
+      <ul className="stack">
         {getExampleQueries(dataset).map((text) => (
           <li key={text}>
             <LinkButton onPress={() => setTextQuery(services, text)}>{text}</LinkButton>
@@ -81,7 +81,7 @@ function ItemQuery(): ReactNode {
   const services = useServices();
   if (label === "") return null;
   return (
-    <p className="row apart strong breaks">
+    <p className="row justify-between strong wrap-anywhere">
       <span>{label}</span>
       <IconButton
         name="Try another search"
@@ -119,7 +119,7 @@ function WithheldPage(): ReactNode {
     store.getState().searchFieldFocused();
   }, [store, isFocusWanted]);
   return (
-    <p ref={note} className="search-head quiet unringed" tabIndex={-1}>
+    <p ref={note} className="search-head muted no-focus-ring" tabIndex={-1}>
       Results could give away an answer. You can search once you have seen the answer.
     </p>
   );
@@ -173,13 +173,13 @@ export default function SearchPanel(): ReactNode {
   return (
     <div
       ref={body}
-      className="search-panel panel-body column grow relative scroller unringed"
+      className="search-panel panel-body column grow relative scroll-y no-focus-ring"
       tabIndex={-1}
       onFocusCapture={({ target }) => {
         focused.current = target;
       }}
     >
-      <h2 className="only-read">Search</h2>
+      <h2 className="sr-only">Search</h2>
       {isWithheld ? <WithheldPage /> : isItem ? <ItemPage /> : <QueryPage />}
     </div>
   );

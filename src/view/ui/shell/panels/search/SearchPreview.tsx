@@ -40,7 +40,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
     // Two unlabelled prices would look like a discount.
     const prices = (
       <>
-        <span className="flagged">sees {price}</span> now {current} {write}
+        <span className="stale-value">sees {price}</span> now {current} {write}
       </>
     );
     // The price does not explain another similarity. A lesson is about the price, and has no room for more.
@@ -56,7 +56,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
   }
   const note = getProductNote(product);
   const isWrong = mark !== undefined && mark !== "unconfirmed";
-  const style = !isWrong ? "quiet" : mark === "lost" ? "lost strong" : "flagged";
+  const style = !isWrong ? "muted" : mark === "lost" ? "lost strong" : "stale-value";
   const correction = hasOldVector && isWrong ? `now ${formatSimilarity(trueScore)}` : "";
   const caption = note && (
     <>
@@ -79,7 +79,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
 function MissingLessonProduct({ products }: { readonly products: readonly MarkedResult[] }): ReactNode {
   const sought = useView(({ search }) => search.sought);
   if (sought === undefined || products.some(({ item }) => item.id === sought.id)) return null;
-  const note = <span className="flagged">{sought.note}</span>;
+  const note = <span className="stale-value">{sought.note}</span>;
   return <ResultRow id={sought.id} name={sought.payload.name} payload={sought.payload} isAbsent isWrong note={note} />;
 }
 

@@ -23,7 +23,7 @@ export function SendToPhonesButton() {
   if (!useView(canSendToPhones)) return null;
   const send = store.getState().sendSearchToPhones;
   return (
-    <Button className="fixed unbroken" onClick={send}>
+    <Button className="flex-none nowrap" onClick={send}>
       Send to phones
     </Button>
   );

@@ -35,7 +35,7 @@ function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
   const { id, name, score, item, latestPayload, fault, isLost } = hit;
   const isAtRisk = useView(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
   const isWrong = fault !== undefined && fault !== "unconfirmed";
-  const style = !isWrong ? "quiet" : isLost && !isAtRisk ? "lost strong" : "flagged";
+  const style = !isWrong ? "muted" : isLost && !isAtRisk ? "lost strong" : "stale-value";
   const price = item === undefined || isAbsent ? "" : formatProductValue(item.payload);
   const current = latestPayload === undefined ? "" : formatProductValue(latestPayload);
   const note = fault && (

@@ -13,7 +13,7 @@ export function SentSearchLinks({ isPending }: { readonly isPending: boolean }):
   const { perform: play } = useAction("playPause");
   const speedUp = (): Promise<void> => performStoryAction(services, { kind: "play", rate: 1 });
   return (
-    <p className="row wrap apart">
+    <p className="row wrap justify-between">
       <LinkButton isStandalone onPress={() => services.store.getState().chooseSentSearch(undefined)}>
         Back to the preview
       </LinkButton>

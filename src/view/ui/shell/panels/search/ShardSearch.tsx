@@ -27,7 +27,7 @@ function PreviewAnnouncer({ text }: { readonly text: string | undefined }): Reac
   const [announced, setAnnounced] = useState<string>();
   useEffect(() => setAnnounced((before) => text && (before ?? text)), [text]);
   return (
-    <p className="only-read" role="status">
+    <p className="sr-only" role="status">
       {announced}
     </p>
   );
@@ -81,7 +81,7 @@ function SentSearch({ sent }: { readonly sent: SentSearchState }): ReactNode {
             : `${shownName(sent.clientId)} asked ${probeText}, and waits for the last reply or a timeout.`}
         </ResultSourceCaption>
         {answer?.outcome === "whole" ? (
-          <p className="only-read"> Result: {describeMergedAnswerQuality(answer)}.</p>
+          <p className="sr-only"> Result: {describeMergedAnswerQuality(answer)}.</p>
         ) : null}
       </div>
       <SentSearchLinks isPending={answer === undefined} />
@@ -95,7 +95,7 @@ export default function ShardSearch(): ReactNode {
   const sent = useView(selectSentQuery);
   if (!showsOptions) return sent === undefined ? <Preview /> : <SentSearch sent={sent} />;
   return (
-    <div className="rows gap-3 one-column pad-y-2">
+    <div className="stack gap-3 one-column pad-y-2">
       <ClientField />
       <RoutingField />
       <NprobeControl />

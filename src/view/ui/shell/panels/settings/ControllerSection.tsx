@@ -54,7 +54,7 @@ function OptionField({ option, text, problem, onText }: OptionFieldProps) {
               value={text}
               onChange={({ target }) => onText(target.value)}
             />
-            <span className="field-unit faint fine">{unit}</span>
+            <span className="field-unit faint small-font">{unit}</span>
           </span>
         )}
       </Field>
@@ -122,7 +122,7 @@ function ControllerForm({
     if (problem !== undefined) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
   }, [problem]);
   return (
-    <form ref={form} className="rows one-column" onSubmit={submit} noValidate>
+    <form ref={form} className="stack one-column" onSubmit={submit} noValidate>
       <p className="note">These options take effect when you apply them, which replays the run from the start.</p>
       <PlacementField original={controller} options={options} onChange={(next) => edit({ options: next })} />
       {CONTROLLER_OPTIONS.map((option) => (

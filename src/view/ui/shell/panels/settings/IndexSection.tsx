@@ -41,8 +41,8 @@ function ReplicaChoice({ index }: IndexProps) {
   const present = useReplicaIds();
   const indexed = indexedReplicas(index, present);
   return (
-    <fieldset className="line wrap">
-      <legend className="small quiet">Indexed replicas</legend>
+    <fieldset className="flex wrap">
+      <legend className="small muted">Indexed replicas</legend>
       {present.map((id) => {
         const isOn = indexed.includes(id);
         const next = toggleIndexedReplica(index, id, present);
@@ -109,13 +109,13 @@ function Agreement({ report }: { readonly report: IndexReport }) {
   };
   return (
     <details>
-      <summary className="small quiet target">{sentence}</summary>
+      <summary className="small muted tap-target">{sentence}</summary>
       <ul className="pad-x-4" aria-label="Queries with different results">
         {converged.differingQueries.map((question) => (
           <li key={question.id}>
             <button
               type="button"
-              className="link-button target"
+              className="link-button tap-target"
               title="Search all replicas"
               onClick={({ detail }) => runSearch(question, detail === 0)}
             >
@@ -133,7 +133,7 @@ function Report() {
   if (report === undefined) return <p className="note">Querying all replicas…</p>;
   return (
     <>
-      <table className="facts small wide digits">
+      <table className="data-table small full-width tabular-nums">
         <caption className="note">
           {report.queries} sample queries, compared with an exact search of the same items
         </caption>
@@ -156,7 +156,7 @@ function Report() {
       </table>
       <Agreement report={report} />
       {/* Screen readers announce whether the replicas agree, but not each new number. */}
-      <p className="only-read" role="status">
+      <p className="sr-only" role="status">
         {announceAgreement(report)}
       </p>
     </>

@@ -121,7 +121,7 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
   return (
     <>
       {parts.map((part, index) => (
-        <fieldset key={`${index} ${part.model.kind}`} className="frame rows pad-y-2 pad-x-3">
+        <fieldset key={`${index} ${part.model.kind}`} className="frame stack pad-y-2 pad-x-3">
           <legend className="small strong">
             Component {index + 1} of {parts.length}
           </legend>
@@ -156,7 +156,7 @@ function LatencyByClass({ scope, config }: QualityProps) {
     <>
       {variesByClass ? (
         classes.map(({ messageClass, name }) => (
-          <fieldset key={messageClass} className="frame rows pad-y-2 pad-x-3">
+          <fieldset key={messageClass} className="frame stack pad-y-2 pad-x-3">
             <legend className="small strong">{name}</legend>
             <LatencyFields scope={scope} config={config} lens={messageClassLens(messageClass)} />
           </fieldset>

@@ -76,7 +76,7 @@ function LinkActions({ network, from, to }: LinkActionsProps) {
   const quality = linkQualityOverride(network, from, to);
   const isOwn = quality !== undefined;
   return (
-    <div className="rows gap-1">
+    <div className="stack gap-1">
       <p className="note">{isOwn ? "This direction has custom settings." : "Uses the network’s settings."}</p>
       <span className="buttons">
         <Button
@@ -110,7 +110,7 @@ export function LinkSection({ config }: { readonly config: RunConfig }) {
   const findByName = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
   return (
     <SettingsSection title={TITLE} summary={summarizeLinks(config.network, distantReplicas)}>
-      <div className="line" ref={ref}>
+      <div className="flex" ref={ref}>
         <SelectField
           label="From"
           value={shownName(from)}

@@ -46,7 +46,7 @@ function MetadataForm({ applied }: { readonly applied: MetadataConfig | undefine
     else if (!isUnchanged) void setMetadataOptions(services, options);
   };
   return (
-    <form className="rows one-column" onSubmit={submit} noValidate>
+    <form className="stack one-column" onSubmit={submit} noValidate>
       <SwitchField
         label="Writes need metadata"
         note={`${describeVoters(options?.voters)} A replica that cannot reach that leader refuses writes.`}

@@ -23,7 +23,7 @@ function RegionSummary({ name, replicas }: PlaceProps) {
   const next = replicas.find((id) => members.some(({ replicaId, alive }) => replicaId === id && alive));
   const hasLeader = leader !== undefined && replicas.includes(leader);
   return (
-    <li className="row wrap apart">
+    <li className="row wrap justify-between">
       <span>
         {name}: {formatList(replicas.map(nameOf))}
         {hasLeader ? `. ${nameOf(leader)} leads.` : ""}
@@ -47,7 +47,7 @@ export function RegionSection({ cluster: { regions } }: { readonly cluster: Clus
       {regions.length === 0 ? (
         <p>None. All links have the same latency.</p>
       ) : (
-        <ul className="rows wide">
+        <ul className="stack full-width">
           {regions.map(({ name, replicas }) => (
             <RegionSummary key={name} name={name} replicas={replicas} />
           ))}

@@ -48,7 +48,7 @@ export function SeedForm({ seed, onSeed }: { readonly seed: number; readonly onS
     if (parsed.ok) onSeed(parsed.value);
   };
   return (
-    <form className="line ends" onSubmit={submit} noValidate>
+    <form className="flex items-end" onSubmit={submit} noValidate>
       <InputField label="Seed" problem={problem} inputMode="numeric" value={text} onText={setText} />
       <Button type="submit">Start</Button>
     </form>

@@ -97,7 +97,7 @@ export default function SettingsPanel() {
   const isPuzzle = useView(isPuzzleOpen);
   const panel = useSettingFocus();
   if (config === undefined)
-    return <p className="rows quiet starts pad-y-2">Settings appear once the run has started.</p>;
+    return <p className="stack muted justify-start pad-y-2">Settings appear once the run has started.</p>;
   const KindSection = SECTIONS_BY_KIND[kindOfCluster(config.cluster)];
   const reads = KindSection.Reads === undefined ? null : <KindSection.Reads config={config} startsOpen={isPuzzle} />;
   return (

@@ -23,11 +23,11 @@ export function SettingsSection({ title, summary, startsOpen = false, children }
     section.current?.scrollIntoView({ block: "nearest" });
   };
   return (
-    <section ref={section} className="line-below" aria-labelledby={id} data-section={title}>
+    <section ref={section} className="border-below" aria-labelledby={id} data-section={title}>
       <h3>
         <button
           type="button"
-          className="settings-toggle row wide"
+          className="settings-toggle row full-width"
           aria-expanded={isOpen}
           aria-controls={`${id}-fields`}
           onClick={toggle}
@@ -36,11 +36,11 @@ export function SettingsSection({ title, summary, startsOpen = false, children }
           <span className="settings-title strong" id={id}>
             {title}
           </span>{" "}
-          {isOpen ? null : <span className="settings-summary grow plain quiet to-right two-lines">{summary}</span>}
+          {isOpen ? null : <span className="settings-summary grow regular muted text-right two-lines">{summary}</span>}
         </button>
       </h3>
       <div id={`${id}-fields`} hidden={!isOpen}>
-        <div className="settings-fields rows one-column">{children}</div>
+        <div className="settings-fields stack one-column">{children}</div>
       </div>
     </section>
   );

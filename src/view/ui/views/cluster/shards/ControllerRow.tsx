@@ -29,7 +29,7 @@ function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
       describeCountdown({ ...countdown, replicaId: countdown.machine }, now),
     );
     return (
-      <span key={countdown.kind} className="shards-countdown warning strong unbroken relative">
+      <span key={countdown.kind} className="shards-countdown warning strong nowrap relative">
         {subject} {time}
         {machines.size > 1 ? ` (and ${machines.size - 1} more)` : ""}
         <span style={{ width: `${100 * fraction}%` }} />
@@ -47,7 +47,7 @@ interface ControllerRowProps {
 function Members({ group }: { readonly group: ControllerGroupView }) {
   const listedMembers = group.members.filter(({ address }) => !isReplica(address) || address === group.leader);
   return listedMembers.map((member) => (
-    <span key={member.address} className="unbroken">
+    <span key={member.address} className="nowrap">
       <MemberMark member={roleOfMember(group, member)} /> {labelMember(member.address, true)}{" "}
       {member.address === group.leader ? "leads it" : member.status === "up" ? "" : member.status}
     </span>
@@ -61,14 +61,14 @@ export function ControllerRow({ sharded, controller }: ControllerRowProps) {
   return (
     <div className="shards-controller row">
       <HeaderMenuButton
-        className="unbroken"
+        className="nowrap"
         data-fault={fault}
         name="the controller"
         listEntries={() => buildControllerMenu(controller, store.getState(), [])}
         onChoose={undefined}
       >
         <b>controller</b>{" "}
-        <span className={fault === undefined ? "quiet" : "flagged"}>{noLeaderText ?? fault ?? "running"}</span>
+        <span className={fault === undefined ? "muted" : "stale-value"}>{noLeaderText ?? fault ?? "running"}</span>
       </HeaderMenuButton>
       <div className="row wrap">
         {group && <Members group={group} />}

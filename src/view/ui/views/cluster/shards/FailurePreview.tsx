@@ -24,10 +24,10 @@ interface ShardImpactProps {
 export function ShardImpactLabel({ impact, repairLabel }: ShardImpactProps) {
   return impact === undefined ? null : (
     <>
-      <span className={impact === "stuck" || impact === "silent" ? "warning bold" : "quiet"}>
+      <span className={impact === "stuck" || impact === "silent" ? "warning bold" : "muted"}>
         {IMPACT_LABELS[impact]}
       </span>{" "}
-      {repairLabel === undefined ? null : <span className="shards-more quiet one-line block">{repairLabel}</span>}
+      {repairLabel === undefined ? null : <span className="shards-more muted truncate block">{repairLabel}</span>}
     </>
   );
 }
@@ -48,13 +48,13 @@ export function SecondFailureRow({ forecast: { secondFailures, pairs }, machines
         const second = secondFailures.find(({ machine }) => machine === id);
         const names = shardNames(second?.stoppedShards ?? []);
         return (
-          <td key={id} className="to-middle">
+          <td key={id} className="text-centre">
             {names.length > 0 ? <b className="warning">{names.join(", ")}</b> : second === undefined ? "" : "none"}
           </td>
         );
       })}
       <td className="shards-aside">
-        <span className="quiet">
+        <span className="muted">
           {pairs.fatal} of {pairs.total} pairs <span className="shards-more">stop some writes</span>
         </span>
       </td>

@@ -118,9 +118,9 @@ export function GridFooter({
     ["counted", `×${maxEntryCount}: writes in one message`, maxEntryCount > 0],
   ] as const;
   return (
-    <div ref={ref} className="shards-foot row wrap quiet pad-y-1" data-legend={hasLegend}>
+    <div ref={ref} className="shards-foot row wrap muted pad-y-1" data-legend={hasLegend}>
       {hasButtons ? <WhatIfButtons sharded={sharded} previewedChange={previewedChange} /> : null}
-      <ul className="line gap-4 wrap" aria-hidden="true">
+      <ul className="flex gap-4 wrap" aria-hidden="true">
         {legendItems.map(([symbol, text, isUsed]) =>
           hasLegend && isUsed ? (
             <li key={symbol} data-sign={symbol}>

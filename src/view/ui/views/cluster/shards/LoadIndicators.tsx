@@ -17,7 +17,7 @@ const LONG_QUEUE_MESSAGES = 10;
 /** A labelled number. Narrow columns drop the label. */
 function Amount({ className, amount, word }: Readonly<Record<"className" | "amount" | "word", string>>) {
   return (
-    <span className={`shards-amount if-space ${className}`}>
+    <span className={`shards-amount show-if-fits ${className}`}>
       <span>{amount}</span>
       <span> {word}</span>
     </span>
@@ -39,7 +39,7 @@ export function MachineQueue({ machine, size }: { readonly machine: MachineSumma
         <Amount className="warning strong" amount={formatCount(queueLength)} word="queued" />
       ) : (
         <Amount
-          className="quiet"
+          className="muted"
           amount={isUp ? formatPercent(Math.round(utilization * 100) / 100) : ""}
           word={isUp ? "busy" : ""}
         />
@@ -61,7 +61,7 @@ export function WriteThroughputBars({
     ["acknowledged in the last second", acknowledged],
   ] as const;
   return (
-    <dl className="shards-bars shards-writes gap-4 rows">
+    <dl className="shards-bars shards-writes gap-4 stack">
       {bars.map(([text, value]) => (
         <div key={text}>
           <dt>{text}</dt>

@@ -46,15 +46,15 @@ function describeState({ isLeaving, ledShards, shards }: MachineSummary): string
 function FaultTag({ fault, secondsLeft }: { readonly fault: MachineFault; readonly secondsLeft: number | undefined }) {
   const Sign = FAULT_ICONS[fault];
   return (
-    <span className="shards-line shards-trouble if-space" title={fault}>
+    <span className="shards-line shards-trouble show-if-fits" title={fault}>
       <span className="shards-sign strong" aria-hidden="true" data-left={secondsLeft}>
         {secondsLeft === undefined ? <Sign /> : null}
       </span>
       {secondsLeft === undefined ? (
-        <span className="flagged">{fault}</span>
+        <span className="stale-value">{fault}</span>
       ) : (
-        <span className="flagged">
-          <span className="only-read">{fault}, declared dead in </span>
+        <span className="stale-value">
+          <span className="sr-only">{fault}, declared dead in </span>
           {secondsLeft} s
         </span>
       )}
@@ -108,7 +108,7 @@ export function MachineHeader({
   const isSeen = isPreviewed || state.startsWith("leads");
   return (
     <HeaderMenuButton
-      className="shards-machine wide to-middle unbroken"
+      className="shards-machine full-width text-centre nowrap"
       data-machine={machine.id}
       name={name}
       listEntries={(frame) =>
@@ -121,13 +121,13 @@ export function MachineHeader({
         {member && <MemberMark member={member} />}
       </strong>{" "}
       {trouble === undefined || isPreviewed ? (
-        <span className={`shards-line ${isPreviewed ? "strong" : "quiet"} ${isSeen ? "if-space" : "block"}`}>
+        <span className={`shards-line ${isPreviewed ? "strong" : "muted"} ${isSeen ? "show-if-fits" : "block"}`}>
           {state}
         </span>
       ) : (
         <FaultTag fault={trouble} secondsLeft={showsLeft ? secondsLeft : undefined} />
       )}
-      {member && <span className="only-read">, {roleLabels[member]}</span>}
+      {member && <span className="sr-only">, {roleLabels[member]}</span>}
       {messagesPerSquare === undefined ? null : <MachineQueue machine={machine} size={messagesPerSquare} />}
     </HeaderMenuButton>
   );

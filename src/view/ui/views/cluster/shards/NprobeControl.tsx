@@ -70,7 +70,7 @@ export function NprobeControl() {
   const counts = new Set(choices.sort((a, b) => a - b).map(String));
   const probe = probes[nprobe - 1];
   return (
-    <div className="rows starts pad-y-3">
+    <div className="stack justify-start pad-y-3">
       {isBySimilarity ? (
         <>
           <div className="row gap-3">

@@ -8,7 +8,7 @@ import { useView } from "../../../shared/hooks/appContext.ts";
 export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
   const repairLabel = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
   return (
-    <span className="shards-state if-space warning">
+    <span className="shards-state show-if-fits warning">
       <span>
         <b className="block">
           {strength.connectedVoters} of {strength.voters}
@@ -22,12 +22,13 @@ export function UnderReplicatedLabel({ shard, strength }: { readonly shard: numb
 /** `fractionDone` is the fraction of data copied, or undefined for a rebuild that has not started. */
 export function RebuildProgress({ fractionDone }: { readonly fractionDone: number | undefined }) {
   return (
-    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": fractionDone ?? 0 } as CSSProperties}>
+    <span
+      className="shards-arriving place-centre stack gap-0 fill-parent"
+      style={{ "--done": fractionDone ?? 0 } as CSSProperties}
+    >
       <span aria-hidden="true" />
-      <span className="only-read">
-        {fractionDone === undefined ? "the target for a new replica" : "a new replica, "}
-      </span>
-      {fractionDone === undefined ? null : <b className="unbroken warning">{Math.round(fractionDone * 100)}%</b>}
+      <span className="sr-only">{fractionDone === undefined ? "the target for a new replica" : "a new replica, "}</span>
+      {fractionDone === undefined ? null : <b className="nowrap warning">{Math.round(fractionDone * 100)}%</b>}
     </span>
   );
 }

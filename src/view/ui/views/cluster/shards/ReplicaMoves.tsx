@@ -27,12 +27,15 @@ export function MovePath({ move, machines }: MovePathProps) {
 export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMove; readonly isPlanned: boolean }) {
   const text = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
   return (
-    <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": move.fractionDone } as CSSProperties}>
+    <span
+      className="shards-arriving place-centre stack gap-0 fill-parent"
+      style={{ "--done": move.fractionDone } as CSSProperties}
+    >
       <span aria-hidden="true" />
       {isPlanned ? (
-        <span className="only-read">a replica would move here</span>
+        <span className="sr-only">a replica would move here</span>
       ) : (
-        <b className={text.includes(" for ") ? "shards-awaited warning" : "unbroken warning"}>{text}</b>
+        <b className={text.includes(" for ") ? "shards-awaited warning" : "nowrap warning"}>{text}</b>
       )}
     </span>
   );
@@ -55,10 +58,10 @@ export function MovesByPlacementChart({
 }) {
   const { movesByStrategy, totalReplicas } = plan;
   return (
-    <dl className="shards-bars gap-4 rows">
+    <dl className="shards-bars gap-4 stack">
       {PLACEMENTS.map((strategy) => (
         <div key={strategy} data-own={strategy === placement ? "" : undefined}>
-          <dt className={strategy === placement ? "strong ink" : "quiet"}>{PLACEMENT_TEXT[strategy]}</dt>
+          <dt className={strategy === placement ? "strong text-main" : "muted"}>{PLACEMENT_TEXT[strategy]}</dt>
           <dd className="row bold large">
             <span style={{ width: `${(80 * movesByStrategy[strategy]) / totalReplicas}%` }} aria-hidden="true" />
             {Number(movesByStrategy[strategy].toFixed(1))}

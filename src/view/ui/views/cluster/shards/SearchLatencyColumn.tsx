@@ -20,12 +20,12 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
   const nprobeText = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   const count = useView(({ sharded }) => sharded?.config.count ?? 0);
   if (answer === undefined)
-    return <span className="quiet">{sentSearch === undefined ? "No search yet" : `Querying ${nprobeText}…`}</span>;
-  const tone = answer.outcome === "whole" && !omitsShards(answer) ? "quiet" : "warning strong";
+    return <span className="muted">{sentSearch === undefined ? "No search yet" : `Querying ${nprobeText}…`}</span>;
+  const tone = answer.outcome === "whole" && !omitsShards(answer) ? "muted" : "warning strong";
   if (isShardPreview(answer))
     return (
       <>
-        <strong className="one-line block">Preview</strong>{" "}
+        <strong className="truncate block">Preview</strong>{" "}
         <span className={tone}>{formatAnsweringShards(answer, count)}</span>
       </>
     );
@@ -36,18 +36,18 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
   return (
     <>
       {isOwn ? (
-        <strong className="one-line block">“{sentSearch.label}”</strong>
+        <strong className="truncate block">“{sentSearch.label}”</strong>
       ) : (
-        <strong className="shards-whose if-space">
+        <strong className="shards-whose show-if-fits">
           Search<span>{` by ${formatClientName(answer.client)}`}</span>
         </strong>
       )}{" "}
       <span className={tone}>
         {first}
         {isPartial ? <span className="shards-wide"> replied</span> : null}
-        <span className="only-read">{mark}</span>
+        <span className="sr-only">{mark}</span>
         {otherParts.length === 0 ? null : (
-          <span className={isPartial ? "only-read" : "if-space"}>{otherParts.join("")}</span>
+          <span className={isPartial ? "sr-only" : "show-if-fits"}>{otherParts.join("")}</span>
         )}
       </span>
     </>
@@ -68,9 +68,9 @@ export function ComparedSearchHeader({
   return (
     <>
       <strong className="block">
-        {timeText}: <span className="unbroken">{formatDuration(timeBetween(askedAt, endedAt))}</span>
+        {timeText}: <span className="nowrap">{formatDuration(timeBetween(askedAt, endedAt))}</span>
       </strong>{" "}
-      <span className={answeredCount < parts.length ? "warning strong" : "quiet"}>
+      <span className={answeredCount < parts.length ? "warning strong" : "muted"}>
         {answeredCount} of {parts.length} <span className="shards-more">shards</span>
       </span>
     </>
@@ -88,9 +88,9 @@ interface DotsProps {
 
 function Dots({ count, symbol, label }: DotsProps) {
   return (
-    <span className="shards-found unbroken" data-count={count === 0 ? "" : `${count} ${label}`}>
+    <span className="shards-found nowrap" data-count={count === 0 ? "" : `${count} ${label}`}>
       <span aria-hidden="true">{count > MAX_DOTS ? `${count} ${symbol}` : symbol.repeat(count)}</span>
-      <span className="only-read">{count === 0 ? "" : `, ${count} ${label}`}</span>
+      <span className="sr-only">{count === 0 ? "" : `, ${count} ${label}`}</span>
     </span>
   );
 }
@@ -162,9 +162,9 @@ export function ShardLatencyBar({ shard, replicas, answer, longest, highlightsHe
     );
   return (
     <div className="row">
-      <div className="grow narrow">
+      <div className="grow min-w-0">
         <span
-          className="shards-track line gap-0"
+          className="shards-track flex gap-0"
           style={{ width: `${(100 * totalTime) / longest}%` }}
           aria-hidden="true"
         >
@@ -174,8 +174,8 @@ export function ShardLatencyBar({ shard, replicas, answer, longest, highlightsHe
         <span
           className={
             isSilent || (highlightsHedge && waitTime > 0)
-              ? "shards-took if-space warning strong"
-              : "shards-took if-space"
+              ? "shards-took show-if-fits warning strong"
+              : "shards-took show-if-fits"
           }
           data-retried={laterMachines.length > 0}
         >

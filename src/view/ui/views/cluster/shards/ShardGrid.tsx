@@ -84,7 +84,7 @@ function PartitionHandle({ after }: { readonly after: MachineId }) {
   return (
     <button
       type="button"
-      className="shards-partition tall"
+      className="shards-partition full-height"
       tabIndex={-1}
       aria-hidden="true"
       title="Partition the network here"
@@ -120,8 +120,8 @@ type SideColumn = { readonly name: string; readonly header: ReactNode } & (
 function renderTitle(title: ReactNode, detail = ""): ReactNode {
   return (
     <>
-      <strong className={detail === "" ? "two-lines" : "one-line block"}>{title}</strong>{" "}
-      <span className="quiet">{detail}</span>
+      <strong className={detail === "" ? "two-lines" : "truncate block"}>{title}</strong>{" "}
+      <span className="muted">{detail}</span>
     </>
   );
 }
@@ -262,7 +262,7 @@ export default function ShardGrid() {
   return (
     <section
       ref={field}
-      className="shards scrolls"
+      className="shards overflow-auto"
       style={{ "--rows": rows, "--columns": columns, "--foot-height": `${footHeight}px` } as CSSProperties}
       aria-label="Shards and machines"
       data-supposing={hasSecond ? "" : undefined}
@@ -272,8 +272,8 @@ export default function ShardGrid() {
       onKeyDown={moveInGrid}
     >
       {controller && <ControllerRow sharded={sharded} controller={controller} />}
-      <table ref={table} className="shards-table wide relative">
-        <caption className="only-read">
+      <table ref={table} className="shards-table full-width relative">
+        <caption className="sr-only">
           Rows are shards and columns are machines. Use the arrow keys to move between them.
         </caption>
         <thead>
@@ -317,8 +317,9 @@ export default function ShardGrid() {
               );
             })}
             {plan?.isJoining === true ? (
-              <th scope="col" className="shards-column to-middle" data-supposed="">
-                <strong className="large bold block unbroken">new</strong> <span className="if-space">if it joins</span>
+              <th scope="col" className="shards-column text-centre" data-supposed="">
+                <strong className="large bold block nowrap">new</strong>{" "}
+                <span className="show-if-fits">if it joins</span>
               </th>
             ) : null}
             {asides.map(({ name, header }) => (

@@ -58,7 +58,7 @@ export function ShardReplicaGlyph({ shard, slot, hues, isQueried, slideColumns }
   }, [frames, shard, slot]);
   return (
     <svg
-      className="shards-replica wide relative block"
+      className="shards-replica full-width relative block"
       data-slides={slideColumns === 0 ? undefined : ""}
       style={{ "--slide": slideColumns } as CSSProperties}
       viewBox={`${-VIEW_BOX_SIDE / 2} ${-VIEW_BOX_SIDE / 2} ${VIEW_BOX_SIDE} ${VIEW_BOX_SIDE}`}

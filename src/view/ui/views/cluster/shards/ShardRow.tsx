@@ -48,7 +48,7 @@ function ReplicationLine({ columns, hue, machines, moves, completedMoves, rebuil
   const usedColumns = columns.filter((column) => column >= 0);
   const style = { "--first": Math.min(...usedColumns), "--last": Math.max(...usedColumns) } as CSSProperties;
   return (
-    <span className="shards-route tall" data-hue={hue} style={style} aria-hidden="true">
+    <span className="shards-route full-height" data-hue={hue} style={style} aria-hidden="true">
       {moves.map((move) => (
         <MovePath key={move.replica} move={move} machines={machines} />
       ))}
@@ -113,7 +113,7 @@ function ShardState({ shard, frame, problems, repair }: RowProps) {
   const showsTerm = useView(showsQueriedMarks);
   if (problems?.blockedReason !== undefined) {
     return (
-      <span className="shards-stuck flagged unbroken">
+      <span className="shards-stuck stale-value nowrap">
         <span className="block">cannot write:</span> {problems.blockedReason}
       </span>
     );
@@ -126,7 +126,7 @@ function ShardState({ shard, frame, problems, repair }: RowProps) {
   const items = Math.max(0, ...(running.length > 0 ? running : frame.replicas).map(({ status }) => status.vectorCount));
   const term = showsTerm && problems ? getShardTerm(frame) : undefined;
   return (
-    <span className="shards-state if-space quiet">
+    <span className="shards-state show-if-fits muted">
       <span>
         <span className="block">{plural(items, "item")}</span> {term === undefined ? "" : `term ${term}`}
       </span>
@@ -190,7 +190,7 @@ export function ShardRow(row: RowProps) {
             type="button"
             // Focus returns to this id when the user comes back from the single-shard view.
             id={`shard-${shardName(shard)}`}
-            className="shards-name large bold to-middle round target"
+            className="shards-name large bold text-centre rounded tap-target"
             aria-label={`Open shard ${shardName(shard)}`}
             onClick={openShard}
           >
@@ -236,7 +236,7 @@ export function ShardRow(row: RowProps) {
             ) : null}
             {incomingMove === undefined ? null : <MoveDestination move={incomingMove} isPlanned={isPlanned} />}
             {isReserved ? <RebuildProgress fractionDone={rebuild?.to === id ? progress : undefined} /> : null}
-            {isLeft ? <span className="shards-left centre rows cover" /> : null}
+            {isLeft ? <span className="shards-left place-centre stack fill-parent" /> : null}
             {replica === undefined ? null : (
               <>
                 <ShardReplicaGlyph
@@ -246,13 +246,13 @@ export function ShardRow(row: RowProps) {
                   isQueried={marksQueried && queriedSlots.has(slot)}
                   slideColumns={slides[slot] ?? 0}
                 />
-                <span className="only-read">
+                <span className="sr-only">
                   {describeReplica(replica, leader !== undefined && slotOf(leader) === slot)}
                   {isInSync === undefined ? "" : `, ${isInSync ? "in" : "outside"} the in-sync set`}
                   {queriedSlots.has(slot) ? ", queried by this search" : ""}
                   {caption === undefined ? "" : ", "}
                 </span>
-                {caption === undefined ? null : <span className="shards-caption flagged unbroken">{caption}</span>}
+                {caption === undefined ? null : <span className="shards-caption stale-value nowrap">{caption}</span>}
               </>
             )}
           </td>

@@ -127,7 +127,7 @@ function ScalingChart({ name, unit, readValue, replicaCount, measured, shownSize
   const shownCapacity = measured[keyOf(shownSize, replicaCount)];
   return (
     <figure>
-      <figcaption className="small quiet">{name}</figcaption>
+      <figcaption className="small muted">{name}</figcaption>
       <svg className="plot" viewBox={`0 0 ${width} ${height}`} aria-hidden="true" {...pointerHandlers}>
         {[0, 0.5, 1].map((fraction) => {
           const value = (highest / 1.1) * fraction;
@@ -201,7 +201,7 @@ export default function ShardScalingDialog() {
           onChoose={(value) => setShownSize({ ...shownSize, shards: Number(value) })}
         />
         <label className="row grow">
-          <span className="unbroken">{shownSize.machines} machines</span>
+          <span className="nowrap">{shownSize.machines} machines</span>
           <input
             type="range"
             className="grow"
@@ -225,10 +225,14 @@ export default function ShardScalingDialog() {
         unit="ms"
         readValue={(capacity) => capacity.searchTime}
       />
-      <Button className="last" aria-haspopup="dialog" onClick={() => openDialog({ kind: "cluster", size: shownSize })}>
+      <Button
+        className="push-right"
+        aria-haspopup="dialog"
+        onClick={() => openDialog({ kind: "cluster", size: shownSize })}
+      >
         Start a cluster of this size…
       </Button>
-      {progress < 1 ? <progress className="wide" aria-label="Cluster sizes measured" value={progress} /> : null}
+      {progress < 1 ? <progress className="full-width" aria-label="Cluster sizes measured" value={progress} /> : null}
     </DialogFrame>
   );
 }

@@ -30,7 +30,7 @@ function Bracket({ sharded, previewedChange, zone, isNarrow }: BracketProps) {
   const choose = () => services.store.getState().previewChange({ kind: "dark", zone });
   return (
     <HeaderMenuButton
-      className={`shards-zone wide to-middle one-line ${isPreviewed ? "bold" : "strong"}`}
+      className={`shards-zone full-width text-centre truncate ${isPreviewed ? "bold" : "strong"}`}
       aria-label={`Zone ${zone}`}
       name={`zone ${zone}`}
       listEntries={(frame) => buildZoneMenu(frame, zone)}

@@ -25,7 +25,7 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   return (
     <button
       type="button"
-      className="stage-tag conflict-tag box small strong ink digits"
+      className="stage-tag conflict-tag box small strong text-main tabular-nums"
       style={computeTagStyle(box)}
       onClick={() => void performAction(actionById("view-conflicts"), services)}
     >
@@ -33,9 +33,9 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
         payload={conflict.texts[0].payload}
         hues={conflict.texts.map(({ writer }) => coordinatorHue(writer, cluster))}
       />
-      <span className={fitsLabel ? undefined : "only-read"}>
+      <span className={fitsLabel ? undefined : "sr-only"}>
         {first}
-        <span className={hasSentence ? undefined : "only-read"}>{rest}</span>
+        <span className={hasSentence ? undefined : "sr-only"}>{rest}</span>
       </span>
     </button>
   );

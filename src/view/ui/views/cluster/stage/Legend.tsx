@@ -113,7 +113,7 @@ const MARKS: Readonly<
     name: "leader",
     symbol: (
       <>
-        <circle r={9.5} strokeWidth={3} className="ink" />
+        <circle r={9.5} strokeWidth={3} className="text-main" />
         <circle r={5} data-paint="solid" />
       </>
     ),
@@ -136,8 +136,8 @@ const MARKS: Readonly<
   lacking: { name: "missing", symbol: logCell("elsewhere") },
   commit: { name: "commit index", symbol: <path strokeWidth={4} d="M0-11V11" /> },
   applied: { name: "applied", symbol: <path className="filled" d="M0-5l6 9h-12Z" /> },
-  waiting: { name: "queued", symbol: <path className="filled quiet" d={BOX_PATH} /> },
-  owed: { name: "waiting for a leader", symbol: <path className="quiet" d={BOX_PATH} /> },
+  waiting: { name: "queued", symbol: <path className="filled muted" d={BOX_PATH} /> },
+  owed: { name: "waiting for a leader", symbol: <path className="muted" d={BOX_PATH} /> },
   dropped: { name: "dropped", symbol: <path strokeWidth={2} d={burstPath(0.5)} /> },
   atRisk: { name: "acknowledged, at risk", symbol: crossedCell("stage-at-risk") },
   doomed: { name: "acknowledged, but lost", symbol: crossedCell("lost") },
@@ -153,7 +153,7 @@ const MARKS: Readonly<
     name: "responding voters",
     symbol: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
   },
-  folded: { name: "hidden entries", symbol: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
+  folded: { name: "hidden entries", symbol: <path className="muted" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
   searchable: { name: "nothing left to index", symbol: <path className="stage-index-mark" d={BAR_PATH} /> },
   awaitingRefresh: {
     name: "next refresh",
@@ -228,7 +228,7 @@ function Entries({ content, shownCount = Number.POSITIVE_INFINITY, isBrief = fal
   // Message shapes normally come first. In a leaderless cluster, the item cells need explaining more.
   const entries = isBrief || content.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];
   return entries.map(({ key, icon, name }, index) => (
-    <li key={key} className="unbroken" data-away={index < shownCount ? undefined : ""}>
+    <li key={key} className="nowrap" data-away={index < shownCount ? undefined : ""}>
       {icon}
       {name}
     </li>
@@ -271,9 +271,9 @@ export function Legend({ isTooFast }: { readonly isTooFast: () => boolean }) {
   const overflowCount = useOverflowCount(list, content);
   const name = overflowCount > 0 ? `+${overflowCount}: full legend` : "Full legend";
   return (
-    <div className="stage-legend small quiet">
+    <div className="stage-legend small muted">
       <LegendContext value={<Entries content={content} />}>
-        <PopupButton className="fixed" kind="icon" name={name} popupKind="dialog" popup={FullLegend}>
+        <PopupButton className="flex-none" kind="icon" name={name} popupKind="dialog" popup={FullLegend}>
           {overflowCount > 0 ? `+${overflowCount}` : <List size={16} aria-hidden="true" />}
         </PopupButton>
       </LegendContext>
@@ -296,7 +296,7 @@ export function PresenterLegend({
   const list = useRef<HTMLUListElement>(null);
   const overflowCount = useOverflowCount(list, content);
   return (
-    <ul className="stage-entries stage-legend-line quiet" aria-label="Legend" ref={list}>
+    <ul className="stage-entries stage-legend-line muted" aria-label="Legend" ref={list}>
       <Entries content={content} shownCount={content.shapes.length + content.marks.length - overflowCount} isBrief />
     </ul>
   );

@@ -10,7 +10,7 @@ export default function LegendPopup({ isOpen, anchor, onOpen, entries }: PopupPr
         <Popover.Positioner className="popup-positioner" anchor={anchor} sideOffset={8} align="start" side="top">
           <Popover.Popup className="popup pad-y-3 pad-x-3" finalFocus={anchor}>
             <Popover.Title className="strong">Full legend</Popover.Title>
-            <ul className="stage-entries small quiet">{entries}</ul>
+            <ul className="stage-entries small muted">{entries}</ul>
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>

@@ -20,7 +20,7 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
   const text = showsAge ? `partition, ${formatDuration(micros(age))}` : "partition";
   return (
     <span
-      className="stage-tag partition-tag strong unbroken quiet digits"
+      className="stage-tag partition-tag strong nowrap muted tabular-nums"
       style={{ ...computeTagStyle(tag), fontSize: tag.textSize, justifyContent: tag.align }}
       role="img"
       aria-label={`${text}: ${sides}`}

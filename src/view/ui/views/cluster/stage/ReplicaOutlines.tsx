@@ -9,7 +9,7 @@ export function ReplicaOutlines({ layout: { size, sizes, announcedReplicas = [] 
   const name = announcedReplicas.map(({ replicaId }) => `replica ${shownName(replicaId)}, not added yet`).join("; ");
   return (
     <svg
-      className="stage-drawing stage-outlines quiet"
+      className="stage-drawing stage-outlines muted"
       viewBox={`0 0 ${size.width} ${size.height}`}
       role="img"
       aria-label={name}

@@ -79,7 +79,7 @@ export function Stage() {
         <div className="stage-window">
           <div className="stage-plane" ref={refs.container}>
             <div
-              className="stage-figure unringed"
+              className="stage-figure no-focus-ring"
               ref={refs.surface}
               role="group"
               tabIndex={-1}

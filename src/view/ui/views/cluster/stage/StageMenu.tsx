@@ -148,7 +148,7 @@ export function MenuEntryList({
               {name}
             </div>
             {description === undefined ? null : (
-              <p id={descriptionId} className="stage-menu-description pad-y-1 pad-x-3 line-below" aria-hidden="true">
+              <p id={descriptionId} className="stage-menu-description pad-y-1 pad-x-3 border-below" aria-hidden="true">
                 {description}
               </p>
             )}
@@ -163,7 +163,7 @@ export function MenuEntryList({
 /** Groups of entries, each below a line unless it is the first of the menu. */
 function Groups({ groups }: { readonly groups: readonly MenuGroup[] }) {
   return groups.map((group, index) => (
-    <div key={group[0]?.id ?? index} className={index === 0 ? "pad-y-1" : "pad-y-1 line-above"}>
+    <div key={group[0]?.id ?? index} className={index === 0 ? "pad-y-1" : "pad-y-1 border-above"}>
       {group.map((entry) => (
         <EntryItem key={entry.id} entry={entry} />
       ))}
@@ -181,7 +181,7 @@ function EntryItem({ entry: { name, note, unavailableReason, key, choices, perfo
   if (choices === undefined || choices.length === 0) {
     return (
       <Menu.Item
-        className="menu-item apart breaks"
+        className="menu-item justify-between wrap-anywhere"
         disabled={choices !== undefined || unavailableReason !== undefined}
         onClick={() => void perform?.(services)}
       >

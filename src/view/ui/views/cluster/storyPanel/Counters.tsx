@@ -118,11 +118,11 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
   const isAmber = list !== undefined && value > 0;
   return (
     <dl className={`counters-item ${isAmber ? "warning" : ""}`} data-list={list}>
-      <dt className={`counters-name ${isAmber ? "strong" : "quiet"}`}>
+      <dt className={`counters-name ${isAmber ? "strong" : "muted"}`}>
         <Tooltip text={meaning}>
           <button
             type="button"
-            className="unbroken"
+            className="nowrap"
             aria-label={`${formatCount(value)} ${name}${list === undefined ? "" : ". List the writes"}`}
             data-only-explains={list === undefined ? "" : undefined}
             onClick={list && (() => openDialog({ kind: "writes", list }))}
@@ -132,7 +132,7 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
         </Tooltip>
       </dt>
       {note === undefined ? null : <dd className="counters-note small faint">{note}</dd>}
-      <dd className="counters-value row bold unbroken" aria-hidden="true">
+      <dd className="counters-value row bold nowrap" aria-hidden="true">
         {formatCount(value)}
       </dd>
     </dl>
@@ -173,10 +173,10 @@ function LostCounter() {
         ];
   // Beside a restore's counters, "nothing lost" would be understood as "everything is fine".
   if (isRestored && count === 0) return null;
-  const className = `counters-lost round ${isNothingLost ? "" : isOnlyAtRisk ? "warning" : "lost"}`;
+  const className = `counters-lost rounded ${isNothingLost ? "" : isOnlyAtRisk ? "warning" : "lost"}`;
   const content = (
     <>
-      <span className="counters-value row bold unbroken">
+      <span className="counters-value row bold nowrap">
         {isNothingLost ? <Check aria-hidden="true" /> : isOnlyAtRisk ? null : <X aria-hidden="true" />}
         {isNothingLost ? null : formatCount(count)}
       </span>{" "}
@@ -203,7 +203,7 @@ function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
   const openDialog = useView((state) => state.openDialog);
   return (
     <Tooltip text={describeModeResult(result)}>
-      <button type="button" className="counters-mode round" onClick={() => openDialog({ kind: "verdicts" })}>
+      <button type="button" className="counters-mode rounded" onClick={() => openDialog({ kind: "verdicts" })}>
         <span className="strong">
           {MODE_TITLES[mode]}
           {replay === "included" ? " (with replay)" : ""}:
@@ -237,7 +237,7 @@ export default function PresentedCounters(): ReactNode {
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
   return (
-    <section className="counters line" aria-label="Acknowledged and lost writes" ref={cell}>
+    <section className="counters flex" aria-label="Acknowledged and lost writes" ref={cell}>
       {relevant
         .filter(({ hasModeCounters }) => !(isSplit && hasModeCounters))
         .map((counter) => (
@@ -251,7 +251,7 @@ export default function PresentedCounters(): ReactNode {
 /** The totals of the run, including those that are zero. */
 export function AllCounters(): ReactNode {
   return (
-    <section className="counters line wrap" aria-label="Counts">
+    <section className="counters flex wrap" aria-label="Counts">
       {COUNTERS.map((counter) => (
         <CounterItem key={counter.name} counter={counter} />
       ))}

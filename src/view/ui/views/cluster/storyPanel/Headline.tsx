@@ -24,7 +24,7 @@ export function StoryHeadline({ story }: { readonly story: Story }) {
   const { sentence, reason, secondaryButton, question, step, note } = story;
   usePublishStory(story);
   return (
-    <div className="headline rows starts grow scroller">
+    <div className="headline stack justify-start grow scroll-y">
       <h2 className="headline-sentence bold balanced">{sentence}</h2>
       <p className="headline-reason">
         {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}

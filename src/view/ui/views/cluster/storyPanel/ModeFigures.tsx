@@ -39,7 +39,7 @@ export function ModeFigures({ result, isCompact = false }: ModeFiguresProps): Re
           {formatCount(atRisk)} {risk},
         </span>
       ) : null}{" "}
-      <span className={failed > 0 ? "warning" : "quiet"}>{formatCount(failed)} failed</span>
+      <span className={failed > 0 ? "warning" : "muted"}>{formatCount(failed)} failed</span>
     </span>
   );
 }

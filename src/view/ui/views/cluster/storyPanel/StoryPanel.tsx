@@ -79,7 +79,7 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
             </button>
           )}
           {note === undefined ? null : (
-            <p className={isNoteRedundant ? "only-read" : "steps-note"}>
+            <p className={isNoteRedundant ? "sr-only" : "steps-note"}>
               {note}
               {linkTo(alternativeButton)}
             </p>

@@ -29,13 +29,13 @@ export function ShardLegend({ scene, search, shards, isCramped }: ShardLegendPro
         const colour = shardColour(shard);
         const paint = isProbed === false ? {} : { background: colour, color: SHARD_TEXT_COLOUR };
         return (
-          <li key={shardName(shard)} className={isProbed === false ? "row quiet" : "row"}>
-            <span className="map-key-letter bold fixed" style={{ borderColor: colour, ...paint }}>
+          <li key={shardName(shard)} className={isProbed === false ? "row muted" : "row"}>
+            <span className="map-key-letter bold flex-none" style={{ borderColor: colour, ...paint }}>
               {shardName(shard)}
             </span>{" "}
-            <span className={isBrief ? "only-read" : "one-line"}>{describeShardCategories(scene.model, shard)}</span>{" "}
+            <span className={isBrief ? "sr-only" : "truncate"}>{describeShardCategories(scene.model, shard)}</span>{" "}
             {search === undefined ? null : (
-              <span className={isProbed && !isBrief ? "bold fixed" : "only-read"}>
+              <span className={isProbed && !isBrief ? "bold flex-none" : "sr-only"}>
                 {describeShardProbe(shard, search)}
               </span>
             )}

@@ -94,7 +94,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const isCramped = useColumnOverflow(body) || isNarrow;
   const digits = isBySimilarity && !isInLesson ? "Keys 1 to 9 set how many shards a search queries." : "";
   return (
-    <ClockedSection className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
+    <ClockedSection className="map fill-parent" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
       <div className="compact-bar">
         <CompactCluster />
         {isScene ? null : <CloseViewButton />}

@@ -30,9 +30,9 @@ export function ShardMapFooter({ scene, search, isBySimilarity, hasShardLegend }
   ] as const;
   const legendItems = allSigns.filter(([, , isUsed]) => isBySimilarity && isUsed);
   return (
-    <div className="map-foot quiet" data-over="">
+    <div className="map-foot muted" data-over="">
       {isBySimilarity || hasLost ? (
-        <ul className="map-regions gap-4 line wrap" aria-label="Map legend">
+        <ul className="map-regions gap-4 flex wrap" aria-label="Map legend">
           {legendItems.map(([symbol, text]) => (
             <li key={symbol} className="row" data-sign={symbol}>
               {text}

@@ -49,7 +49,7 @@ export function ShardMapHeader({ scene, search, isBySimilarity, isInLesson, scri
   const text = mappedQuery && (isDroppedPoint ? "A point you picked on the map." : `“${mappedQuery.label}”`);
   const title = search === undefined ? defaultTitle(isBySimilarity) : formatShardMapTitle(search);
   if (isInLesson && search !== undefined) return <LessonSearchSummary search={search} text={scriptedQuery} />;
-  if (isInLesson) return <h2 className="only-read">{title.join(" ")}</h2>;
+  if (isInLesson) return <h2 className="sr-only">{title.join(" ")}</h2>;
   const hint = query.problem ?? text ?? `${searcher}Your query is placed on the map too.`;
   return <MapHeader title={title} hint={<MapHint scene={scene} text={hint} hasCross={mappedQuery !== undefined} />} />;
 }

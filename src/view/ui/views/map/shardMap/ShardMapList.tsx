@@ -46,9 +46,13 @@ function ItemRow({ scene, id, state }: ItemRowProps) {
   };
   return (
     <li>
-      <button type="button" className="map-item row wide ink fine round target pad-x-1" onClick={runSearch}>
-        <span className="map-item-name one-line grow">{model.payloads[position ?? -1]?.name ?? id}</span>{" "}
-        <span className="quiet">{state}</span>
+      <button
+        type="button"
+        className="map-item row full-width text-main small-font rounded tap-target pad-x-1"
+        onClick={runSearch}
+      >
+        <span className="map-item-name truncate grow">{model.payloads[position ?? -1]?.name ?? id}</span>{" "}
+        <span className="muted">{state}</span>
       </button>
     </li>
   );
@@ -65,12 +69,12 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
   const { model } = scene;
   return (
     <section className="map-list column gap-1 box pad-y-2 pad-x-3" aria-label="Shard list">
-      <ul className="scroller grow">
+      <ul className="scroll-y grow">
         {itemsOf(model, shards).map(({ itemCount, lostPositions }, shard) => (
           <li key={shardName(shard)}>
             <button
               type="button"
-              className="map-item row wide ink fine round target pad-x-1"
+              className="map-item row full-width text-main small-font rounded tap-target pad-x-1"
               aria-description="Shows this shard’s replicas"
               onClick={() => services.store.getState().showShard(shard)}
             >
@@ -79,7 +83,7 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
                 {plural(itemCount, "item")}
                 {lostPositions.length === 0 ? "" : `, ${formatCount(lostPositions.length)} lost`}
               </span>{" "}
-              {search === undefined ? null : <span className="quiet">{describeShardProbe(shard, search)}</span>}
+              {search === undefined ? null : <span className="muted">{describeShardProbe(shard, search)}</span>}
             </button>
             <ul className="pad-x-4">
               {search?.nearest.map((neighbour) =>

@@ -27,7 +27,7 @@ function Caption({ member: { kind, name, shape, role, term, faults } }: { readon
     <p className="compact-caption" aria-hidden="true">
       {fault === undefined ? null : <span className="warning strong">{fault.label}</span>}{" "}
       <span>{shape === "dead" && kind !== "controller" ? `${name} ${role}` : role}</span>{" "}
-      {term === undefined ? null : <span className="quiet">term {term}</span>}
+      {term === undefined ? null : <span className="muted">term {term}</span>}
     </p>
   );
 }

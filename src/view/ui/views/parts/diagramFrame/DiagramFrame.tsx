@@ -45,7 +45,7 @@ export function DiagramFrame({ name, title, note, detail, figure, children }: Di
   }, []);
   return (
     <ClockedSection
-      className={isScrollable ? "diagram" : "diagram unringed"}
+      className={isScrollable ? "diagram" : "diagram no-focus-ring"}
       aria-label={name}
       ref={region}
       tabIndex={isScrollable ? 0 : -1}
@@ -57,7 +57,7 @@ export function DiagramFrame({ name, title, note, detail, figure, children }: Di
           {isScene ? null : <CloseViewButton />}
         </div>
         <header className="diagram-header">
-          <h2 className="diagram-title bold breaks">{title}</h2>
+          <h2 className="diagram-title bold wrap-anywhere">{title}</h2>
           {note}
         </header>
         {children}

@@ -21,13 +21,13 @@ export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
       aria-label="What happens"
       data-withheld={shownStory === story ? undefined : ""}
     >
-      <div className="diagram-story-text fixed">
-        <h2 className="diagram-story-title bold balanced unringed">{shownStory.sentence}</h2>
-        <p className="quiet">{shownStory.reason}</p>
+      <div className="diagram-story-text flex-none">
+        <h2 className="diagram-story-title bold balanced no-focus-ring">{shownStory.sentence}</h2>
+        <p className="muted">{shownStory.reason}</p>
       </div>
       {story.question === undefined ? null : <p className="diagram-story-question strong">{story.question}</p>}
       {children}
-      {note === undefined ? null : <p className="diagram-story-note quiet">{note}</p>}
+      {note === undefined ? null : <p className="diagram-story-note muted">{note}</p>}
     </section>
   );
 }

@@ -20,7 +20,7 @@ export function PathSteps({ steps }: Pick<SearchPath, "steps">): ReactNode {
   const hiddenCount = steps.length - MAX_LISTED_STEPS;
   return (
     <>
-      <ol className="points">
+      <ol className="bullet-list">
         {steps.slice(0, MAX_LISTED_STEPS).map(({ layer, id, score, isDead }, index) => (
           <li key={index}>
             Layer {layer}: <code>{id}</code> {score.toFixed(3)}

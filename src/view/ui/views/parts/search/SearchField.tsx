@@ -100,15 +100,15 @@ function TextQueryField({ ref, id, focusRequests = 0, showsLabel, describedBy, n
     <form
       id={id}
       ref={useSearchFocus(focusRequests, type)}
-      className="rows one-column"
+      className="stack one-column"
       aria-label={form}
       onSubmit={submit}
     >
-      <div className="ringed row box pad-x-3">
-        <Search className="fixed" size="1em" aria-hidden="true" />
+      <div className="focus-ring row box pad-x-3">
+        <Search className="flex-none" size="1em" aria-hidden="true" />
         <input
           ref={input}
-          className="bare grow narrow target"
+          className="unstyled grow min-w-0 tap-target"
           style={isLabel ? { fontSize: fitFontSize(label) } : undefined}
           type="text"
           enterKeyHint="search"

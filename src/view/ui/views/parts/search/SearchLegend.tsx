@@ -34,7 +34,7 @@ const explanations: Record<SearchMark, string> = {
 export function MarkBox({ mark, text }: { readonly mark: SearchMark; readonly text: string }) {
   return (
     <span
-      className={`search-mark fine round ${mark === "outdated" ? "flagged" : "marked"}`}
+      className={`search-mark small-font rounded ${mark === "outdated" ? "stale-value" : "wrong-result"}`}
       data-mark={mark}
       data-absent={mark === "missing" || isLossMark(mark) ? "" : undefined}
     >
@@ -49,7 +49,7 @@ export function MarkBox({ mark, text }: { readonly mark: SearchMark; readonly te
 /** Marks an item whose relative rank changed, because of a different version or an approximate search. */
 export function MovedArrow({ isDown }: { readonly isDown: boolean }) {
   const Icon = isDown ? ArrowDown : ArrowUp;
-  return <Icon className="ink" size={12} strokeWidth={3} aria-hidden="true" />;
+  return <Icon className="text-main" size={12} strokeWidth={3} aria-hidden="true" />;
 }
 
 /** The thin arrow of an item that moved only because something above it is missing or should not be there. */
@@ -119,7 +119,7 @@ export function SearchLegend({ marks, moves, answeringCount, askedCount }: Searc
   const sentences = explainMarks(marks, isReembedding);
   return (
     <>
-      <ul className="gap-3 line wrap quiet fine" aria-label="Results legend">
+      <ul className="gap-3 flex wrap muted small-font" aria-label="Results legend">
         {marks.map((mark) => (
           <li key={mark} className="row" title={explanations[mark]}>
             <span aria-hidden="true">

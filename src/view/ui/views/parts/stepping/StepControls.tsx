@@ -22,9 +22,9 @@ function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
     void dispatchCommand(services, first, { extraCommands, name: step.label });
   };
   return (
-    <div className="row apart">
+    <div className="row justify-between">
       <p className="strong">{question}</p>
-      <Button className="fixed" onClick={perform}>
+      <Button className="flex-none" onClick={perform}>
         {step.label}
       </Button>
     </div>
@@ -52,8 +52,8 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
   const playPause = useAction("playPause");
   const next = useRef<HTMLButtonElement>(null);
   return (
-    <div className="rows gap-1">
-      <p className={isAtEnd ? "note" : "only-read"} role="status">
+    <div className="stack gap-1">
+      <p className={isAtEnd ? "note" : "sr-only"} role="status">
         {isAtEnd ? `There is no further step within ${formatDuration(NEXT_STEP_HORIZON)}.` : ""}
       </p>
       {followsItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}

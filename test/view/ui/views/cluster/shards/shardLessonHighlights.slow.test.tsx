@@ -54,7 +54,7 @@ async function opened(name: string) {
 /** The grid's highlighted labels, each prefixed with its shard or machine. */
 async function marks(): Promise<readonly string[]> {
   const table = await screen.findByRole("table", { name: /^Rows are shards/ });
-  return [...table.querySelectorAll(".flagged, .warning")].map((mark) => {
+  return [...table.querySelectorAll(".stale-value, .warning")].map((mark) => {
     const name = mark.closest(".shards-row, th[scope=col]")?.querySelector(".shards-name, strong");
     return `${name?.textContent} | ${mark.textContent}`;
   });

@@ -43,8 +43,8 @@ export function ProductDetails({ product, drawnItem }: ProductDetailsProps): Rea
       replicaId: next.find(isReplica),
     });
   };
-  if (problem !== undefined) return <p className="quiet">Could not load the product: {problem}</p>;
-  if (comparison === undefined) return <p className="quiet">Loading…</p>;
+  if (problem !== undefined) return <p className="muted">Could not load the product: {problem}</p>;
+  if (comparison === undefined) return <p className="muted">Loading…</p>;
   const replicaAnswer = comparison.answers.find(({ replicaId }) => replicaId === replica?.replicaId);
   const stored = drawnItem ?? replicaAnswer?.neighbours.find(({ id }) => id === product.id)?.item;
   const options = choices.map((choice) => ({ value: String(choice), label: sourceLabel(choice) }));

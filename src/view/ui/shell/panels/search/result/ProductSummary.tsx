@@ -25,17 +25,17 @@ interface ProductSummaryProps {
 export function ProductSummary({ item, noPriceText, status = "known" }: ProductSummaryProps): ReactNode {
   const { payload } = item;
   return (
-    <article className="product-summary rows gap-3 frame raised pad-y-3 pad-x-3" aria-label={payload.name}>
+    <article className="product-summary stack gap-3 frame raised pad-y-3 pad-x-3" aria-label={payload.name}>
       <ProductTile payload={payload} />
       <div>
-        <p className="small quiet breaks">{formatProductCategory(payload)}</p>
+        <p className="small muted wrap-anywhere">{formatProductCategory(payload)}</p>
         <h3 className="large">{payload.name}</h3>
         <p className="strong">{noPriceText ?? (payload.kind === "row" ? "" : formatProductSubtitle(payload))}</p>
       </div>
       {status === "known" ? null : <p className="small warning whole-row">{STATUS_TEXT[status]}</p>}
-      {payload.kind === "product" ? <p className="small quiet whole-row">{payload.description}</p> : null}
+      {payload.kind === "product" ? <p className="small muted whole-row">{payload.description}</p> : null}
       {payload.kind === "row" ? (
-        <p className="whole-row breaks">
+        <p className="whole-row wrap-anywhere">
           {payload.text.slice(payload.text.startsWith(payload.name) ? payload.name.length : 0)}
         </p>
       ) : null}

@@ -26,13 +26,17 @@ export function tileText({ kind, name }: ItemPayload): string {
 export function ProductTile({ payload }: { readonly payload: ItemPayload }) {
   if (findProductImage(payload) !== undefined)
     return (
-      <span className="product-tile quiet">
+      <span className="product-tile muted">
         <ProductImage payload={payload} />
       </span>
     );
   const background = payload.kind === "colour" ? payload.hex : undefined;
   return (
-    <span className="product-tile centre frame strong quiet rows gap-0" style={{ background }} aria-hidden="true">
+    <span
+      className="product-tile place-centre frame strong muted stack gap-0"
+      style={{ background }}
+      aria-hidden="true"
+    >
       {background === undefined ? tileText(payload) : null}
     </span>
   );

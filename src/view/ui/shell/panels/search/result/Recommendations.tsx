@@ -43,16 +43,16 @@ function Card({ card }: { readonly card: RecommendationCard }) {
   const isLost = mark === "newerLost" || mark === "deleteLost";
   const Name = mark === "ghost" ? "del" : "span";
   return (
-    <li className="rows gap-0">
+    <li className="stack gap-0">
       <button
         type="button"
-        className={`product-card small rows frame ink raised pad-y-2 pad-x-2 ${mark === undefined ? "" : "marked"}`}
+        className={`product-card small stack frame text-main raised pad-y-2 pad-x-2 ${mark === undefined ? "" : "wrong-result"}`}
         data-mark={isLost ? "lost" : mark}
         onClick={() => store.getState().openResult(item)}
       >
         <ProductTile payload={item.payload} />
-        <Name className="strong breaks">{item.payload.name}</Name>
-        <span className="quiet breaks">{formatProductSubtitle(item.payload)}</span>
+        <Name className="strong wrap-anywhere">{item.payload.name}</Name>
+        <span className="muted wrap-anywhere">{formatProductSubtitle(item.payload)}</span>
         {text === undefined ? null : <span className={isLost ? "lost whole-row" : "warning whole-row"}>{text}</span>}
       </button>
     </li>
@@ -74,11 +74,11 @@ const GAPS = ["missing", "unsearchable", "displaced", "skipped", "unconfirmed", 
 /** The place of a product that should be recommended but is not, with the reason. */
 function MissingCard({ item, fault }: { readonly item: Item; readonly fault: keyof typeof gapText }) {
   return (
-    <li className="product-card small rows marked round pad-y-2 pad-x-2" data-mark={fault} data-absent="">
-      <span className="product-tile centre strong rows gap-0" aria-hidden="true">
+    <li className="product-card small stack wrong-result rounded pad-y-2 pad-x-2" data-mark={fault} data-absent="">
+      <span className="product-tile place-centre strong stack gap-0" aria-hidden="true">
         {fault === "lost" ? "×" : ""}
       </span>
-      <span className="strong breaks">{item.payload.name}</span>
+      <span className="strong wrap-anywhere">{item.payload.name}</span>
       <span className={fault === "lost" ? "lost whole-row" : "warning whole-row"}>{gapText[fault]}</span>
     </li>
   );
@@ -109,8 +109,8 @@ export function Recommendations({ itemId, comparison, prediction, replica }: Rec
   return (
     <section aria-labelledby="recommendations">
       <h3 id="recommendations">You might also like</h3>
-      <p className={state === "wrong" ? "line baseline pad-y-1 warning" : "line baseline pad-y-1"}>
-        <Icon className="sign" size={16} aria-hidden="true" />
+      <p className={state === "wrong" ? "flex items-baseline pad-y-1 warning" : "flex items-baseline pad-y-1"}>
+        <Icon className="line-icon" size={16} aria-hidden="true" />
         <span>
           {/* Screen readers announce only the state, because the numbers in the sentence change all the time. */}
           <b role="status">{name}.</b> {sentence}
@@ -118,11 +118,11 @@ export function Recommendations({ itemId, comparison, prediction, replica }: Rec
       </p>
       {reason === undefined ? null : <p className="note">{reason}</p>}
       {cards.length === 0 ? (
-        <p className="box quiet to-middle pad-y-4 pad-x-3">
+        <p className="box muted text-centre pad-y-4 pad-x-3">
           {state === "waits" ? "Results appear once the search returns." : "Nothing to show here right now."}
         </p>
       ) : (
-        <ul className="product-cards rows pad-y-1" aria-label="You might also like">
+        <ul className="product-cards stack pad-y-1" aria-label="You might also like">
           {cards.map((card) => (
             <Card key={card.item.id} card={card} />
           ))}

@@ -12,10 +12,10 @@ import { useView } from "../../../../shared/hooks/appContext.ts";
 /** Large counters. All but the first count failures, and are highlighted when above zero. */
 export function SearchCounters({ figures }: { readonly figures: readonly (readonly [name: string, value: number])[] }) {
   return (
-    <dl className="line wrap apart">
+    <dl className="flex wrap justify-between">
       {figures.map(([name, value], index) => (
-        <div key={name} className="column upwards">
-          <dt className="small quiet">{name}</dt>
+        <div key={name} className="column column-reverse">
+          <dt className="small muted">{name}</dt>
           <dd className={index > 0 && value > 0 ? "large bold warning" : "large bold"}>{formatCount(value)}</dd>
         </div>
       ))}

@@ -23,7 +23,13 @@ function Bars({ bars, baseline, queryBars }: BarsProps): ReactNode {
   const toValue = ({ value }: VectorBar): number => value;
   const label = describeBars(bars.map(toValue), queryBars?.map(toValue));
   return (
-    <svg className="vector-bars block wide" viewBox="0 0 1 1" preserveAspectRatio="none" role="img" aria-label={label}>
+    <svg
+      className="vector-bars block full-width"
+      viewBox="0 0 1 1"
+      preserveAspectRatio="none"
+      role="img"
+      aria-label={label}
+    >
       <line x2={1} y1={baseline} y2={baseline} vectorEffect="non-scaling-stroke" />
       {bars.map(({ dimension, value, ...box }) => (
         <rect key={dimension} {...box}>
@@ -49,22 +55,22 @@ export function VectorFigure({ query, rows }: VectorFigureProps): ReactNode {
     <>
       <ul className="vector-rows column" aria-label="Vectors">
         <li className="column">
-          <p className="line apart">
-            <span className="breaks two-lines">{label}</span> <span className="unbroken">your query</span>
+          <p className="flex justify-between">
+            <span className="wrap-anywhere two-lines">{label}</span> <span className="nowrap">your query</span>
           </p>
           <Bars bars={queryBars} baseline={layout.baseline} />
         </li>
         {rows.map(({ role, name, flag, vector, rankText }, index) => (
-          <li key={role} className="column line-above" data-vector={role}>
-            <p className="line apart">
-              <span className="breaks">
+          <li key={role} className="column border-above" data-vector={role}>
+            <p className="flex justify-between">
+              <span className="wrap-anywhere">
                 {name}{" "}
                 {flag && (
-                  <span className={vector.status === "unacknowledged" ? "quiet" : "flagged unbroken"}>{flag}</span>
+                  <span className={vector.status === "unacknowledged" ? "muted" : "stale-value nowrap"}>{flag}</span>
                 )}
               </span>{" "}
-              <span className="unbroken">
-                <span className="only-read">similarity </span>
+              <span className="nowrap">
+                <span className="sr-only">similarity </span>
                 <b className="bold">{formatSimilarity(vector.score)}</b>
                 {rankText && `, ${rankText}`}
               </span>
