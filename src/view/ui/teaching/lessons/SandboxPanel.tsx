@@ -16,7 +16,7 @@ import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
-import { RecoveryButtons } from "../cures/RecoveryButtons.tsx";
+import { RecoveryButtons } from "../remedies/RecoveryButtons.tsx";
 import { useRealRunView } from "../whatIf/useRealRunView.ts";
 import { ChoiceButton } from "./AnswerControls.tsx";
 import { LessonHeading } from "./LessonNarration.tsx";

@@ -7,9 +7,9 @@ import { narrateOverload, type OverloadNarration } from "../../../narration/over
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { RemedyButtons } from "../../teaching/cures/CureButtons.tsx";
-import { OVERLOAD_REMEDIES } from "../../teaching/cures/cures.ts";
-import { FaultButton, isStopped, useVoters } from "../../teaching/cures/FaultButton.tsx";
+import { FaultButton, isStopped, useVoters } from "../../teaching/remedies/FaultButton.tsx";
+import { RemedyButtons } from "../../teaching/remedies/RemedyButtons.tsx";
+import { OVERLOAD_REMEDIES } from "../../teaching/remedies/remedies.ts";
 import { DiagramStory } from "../parts/diagramFrame/DiagramStory.tsx";
 import { SandboxStory } from "../parts/diagramFrame/SandboxStory.ts";
 

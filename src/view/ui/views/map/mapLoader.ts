@@ -10,9 +10,9 @@ import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { reportOutdated } from "../../shared/hooks/diagramLag.ts";
 import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
+import type { ArrangementResult } from "./arrangementWorker.ts";
 import { MapModel, type PositionLookup } from "./mapModel.ts";
 import type { ArrangementStatus, MapStore } from "./mapStore.ts";
-import type { ArrangementResult } from "./placesWorker.ts";
 import { runPca } from "./runPca.ts";
 import { runWorkerTask } from "./workerTask.ts";
 
@@ -147,7 +147,7 @@ export class MapLoader {
     report({ kind: "working", progress: 0 });
     try {
       const onProgress = (progress: number) => report({ kind: "working", progress });
-      const worker = new Worker(new URL("./placesWorker.ts", import.meta.url), { type: "module", name: "places" });
+      const worker = new Worker(new URL("./arrangementWorker.ts", import.meta.url), { type: "module", name: "places" });
       const request = { rows: model.rows.slice(), dimension: model.dimension };
       const { coordinates, keptFraction } = await runWorkerTask<ArrangementResult>(worker, request, onProgress, signal);
       const positions = new Map(ids.map((id, position) => [id, position]));

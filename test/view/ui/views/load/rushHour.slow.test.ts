@@ -14,7 +14,7 @@ import { redoRun, startDefaultRun, undoRun } from "../../../../../src/view/contr
 import { describeClientLimit, narrateOverload } from "../../../../../src/view/narration/overload/overloadStories.ts";
 import { openView } from "../../../../../src/view/ui/shared/actions/mainViewActions.ts";
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
-import { OVERLOAD_REMEDIES } from "../../../../../src/view/ui/teaching/cures/cures.ts";
+import { OVERLOAD_REMEDIES } from "../../../../../src/view/ui/teaching/remedies/remedies.ts";
 import { describeLoadChart } from "../../../../../src/view/ui/views/load/loadSeries.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 

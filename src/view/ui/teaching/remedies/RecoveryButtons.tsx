@@ -1,6 +1,7 @@
 /** Ends an outage or applies a cure in a lesson's sandbox, where the load diagram hides the replicas' menus. */
-import { RemedyButtons } from "./CureButtons.tsx";
+
 import { FaultButton, isStopped, useVoters } from "./FaultButton.tsx";
+import { RemedyButtons } from "./RemedyButtons.tsx";
 
 export function RecoveryButtons() {
   const stoppedVoter = useVoters().find(isStopped);

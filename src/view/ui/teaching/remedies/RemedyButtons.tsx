@@ -5,7 +5,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
-import { OVERLOAD_REMEDIES } from "./cures.ts";
+import { OVERLOAD_REMEDIES } from "./remedies.ts";
 
 export function RemedyButtons({ isCompact = false }: { readonly isCompact?: boolean }) {
   const services = useServices();
