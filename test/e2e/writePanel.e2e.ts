@@ -26,10 +26,12 @@ test("turning a phone leaves the Write panel its room, and so does loading a pag
   page,
 }) => {
   await page.setViewportSize({ width: 780, height: 390 });
-  await openPaused(page, "./");
+  await page.goto("./");
   await press(page, "Timeline", "Write");
+  const remembered = await page.evaluate(() => Object.entries(localStorage));
   await page.setViewportSize({ width: 390, height: 780 });
   for (const name of ["Write price", "Next step"]) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+  await page.evaluate((entries) => Object.assign(localStorage, Object.fromEntries(entries)), remembered);
   await page.reload();
   await expect(page.locator(".app")).toHaveAttribute("data-panel");
   await expect(page.locator(".app")).toHaveAttribute("data-timeline", "false");

@@ -76,7 +76,7 @@ function blurActiveElement(): void {
 export type ResumePoint = Parameters<typeof resumeLessonProgress>[1] &
   Partial<Pick<LessonProgress, "plan" | "isChanged">>;
 
-/** Marks `lesson` as loading until `load` finishes or the user opens another lesson. */
+/** Marks `scenario` as loading until `load` finishes or the user opens another lesson. */
 async function withLoadingState(
   { store }: AppServices,
   scenario: LoadedScenario,

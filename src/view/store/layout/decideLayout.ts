@@ -10,11 +10,13 @@ import { isPuzzleOpen } from "../lessons/puzzle.ts";
 import { resetWhatIf, selectActiveWhatIf } from "../lessons/whatIfState.ts";
 import { notify } from "../notices/noticeActions.ts";
 import { withRunUncovered, withViews } from "../openViews.ts";
+import { stopPresenting } from "../presenting/presentingState.ts";
+import { selectMarkedResult } from "../search/searchPanel.ts";
 import { isShardOverview } from "../shards/shardSelection.ts";
 import type { PageState, StateChange } from "../uiState.ts";
 import { getViewName, isPageView, isStandaloneView, VIEWS } from "../views.ts";
 import { isSideLayer, orderLayers, viewHidesSidePanel } from "./layers.ts";
-import type { Layer, Layout } from "./layoutState.ts";
+import { isStacked, type Layout } from "./layoutState.ts";
 
 /** In a presentation, Compare is a dialog instead. */
 export function fillsPage({ view, isPresenting }: PageState): boolean {
@@ -35,10 +37,12 @@ export function canShowPartitionPanel(state: PageState): boolean {
 }
 
 /** The inspector reads one shard of the real run, and could give away a lesson's answer. */
-function canShowInspector(state: PageState): boolean {
+export function canShowInspector(state: PageState): boolean {
   const { preview, loadingScenario } = state;
   return preview === undefined && loadingScenario === undefined && !isAwaitingGuess(state) && !isShardOverview(state);
 }
+
+export const CLOSED_PANEL: StateChange = { panelMode: "closed", panelCover: undefined, searchFocusRequests: 0 };
 
 /** Returns a change if something that is open cannot stay open. */
 type Rule = (before: PageState, state: PageState) => StateChange | undefined;
@@ -85,26 +89,55 @@ const fitIntoFrame: Rule = (before, state) => {
   const { viewport, view, panel, panelMode, panelCover } = state;
   const fitsPanel = panelCover === undefined && (panelMode === "closed" || (panel === "write" && view === "history"));
   if (!viewport.isEmbedded || (fitsPanel && VIEWS[getViewName(view)].fitsEmbed)) return undefined;
-  const closed: StateChange = { ...withViews([]), panelMode: "closed", panelCover: undefined };
+  const closed: StateChange = { ...withViews([]), ...CLOSED_PANEL };
   if (before.viewport.isEmbedded && before.layout.sidePanel === "write" && view === "stage") return closed;
   const subject = view === "drill" ? "The failover drill" : "That";
   return { ...closed, ...notify(state, `${subject} does not fit in this frame. Choose “Open full page” to see it.`) };
 };
 
-const RULES: readonly Rule[] = [uncoverRun, separatePreview, dropPanelCover, fitIntoFrame];
+/** A presentation has no room for the drill's table, so the earlier of the two closes. */
+const separateDrill: Rule = (before, state) => {
+  if (state.view !== "drill" || !state.isPresenting) return undefined;
+  return before.view === "drill" ? withRunUncovered(state) : stopPresenting(state);
+};
 
-/** Where the side panel and the timeline do not both fit, the one that was opened last hides the other. */
-function arrange(state: PageState, layers: readonly Layer[]): Layout {
-  const { viewport, panel, panelCover } = state;
-  const [side, timeline] = [layers.findIndex(isSideLayer), layers.indexOf("timeline")];
-  const wantsSide = side >= 0 && !fillsPage(state) && !viewHidesSidePanel(state);
-  const wantsTimeline = timeline >= 0 && !fillsPage(state) && !viewport.isEmbedded;
-  const compete = viewport.isSmall && wantsSide && wantsTimeline;
+/** In a single column, the side panel could hide a result that has just been marked on the map. */
+const uncoverMark: Rule = (before, state) => {
+  const isNew = state.mapMark !== before.mapMark || before.view !== "map";
+  const isMarked = state.view === "map" && isNew && selectMarkedResult(state) !== undefined;
+  return isMarked && isStacked(state.viewport) ? CLOSED_PANEL : undefined;
+};
+
+/**
+ * Where only one fits, a side panel that opens later collapses the timeline. A timeline that opens later only hides the
+ * panel, so that a followed item stays followed.
+ */
+const collapseTimeline: Rule = (before, state) => {
+  if (state.viewport.size !== "narrow" || !state.isTimelineOpen) return undefined;
+  const topmost = orderLayers(before, state).find((layer) => layer === "timeline" || isSideLayer(layer));
+  return topmost === "timeline" ? undefined : { isTimelineOpen: false };
+};
+
+const RULES: readonly Rule[] = [
+  uncoverRun,
+  separateDrill,
+  separatePreview,
+  dropPanelCover,
+  uncoverMark,
+  fitIntoFrame,
+  collapseTimeline,
+];
+
+function arrange(state: PageState): Layout {
+  const { viewport, panel, panelMode, panelCover } = state;
+  const isTimelineExpanded = state.isTimelineOpen && !fillsPage(state) && !viewport.isEmbedded;
+  const hasRoom =
+    !fillsPage(state) && !viewHidesSidePanel(state) && !(isTimelineExpanded && viewport.size === "narrow");
   // The other panels belong to one shard.
-  const content = panelCover?.kind ?? (isShardOverview(state) ? "search" : panel);
+  const chosen = panelMode === "closed" ? undefined : isShardOverview(state) ? "search" : panel;
   return {
-    sidePanel: wantsSide && !(compete && timeline < side) ? content : undefined,
-    isTimelineExpanded: wantsTimeline && !(compete && side < timeline),
+    sidePanel: hasRoom ? (panelCover?.kind ?? chosen) : undefined,
+    isTimelineExpanded,
     isFollowing: isFollowing(state),
   };
 }
@@ -116,6 +149,5 @@ export function decideLayout(before: PageState, requested: PageState): PageState
     const change = rule(before, state);
     if (change !== undefined) state = { ...state, ...change };
   }
-  const layers = orderLayers(before, state);
-  return { ...state, layers, layout: keepIfEqual(before.layout, arrange(state, layers)) };
+  return { ...state, layers: orderLayers(before, state), layout: keepIfEqual(before.layout, arrange(state)) };
 }

@@ -6,7 +6,7 @@ import { selectActiveWhatIf } from "../lessons/whatIfState.ts";
 import { listOpenViews } from "../openViews.ts";
 import type { PageState } from "../uiState.ts";
 import { getViewName, isPageView, type MainViewName } from "../views.ts";
-import type { Layer } from "./layoutState.ts";
+import { isStacked, type Layer } from "./layoutState.ts";
 
 /**
  * The open views, the oldest first. A scene's own view does not count, because it closes with the lesson. The drill's
@@ -55,7 +55,7 @@ export function raiseLayer({ layers }: PageState, layer: Layer): readonly Layer[
 
 /** True if the view that is shown needs the side panel's place. */
 export function viewHidesSidePanel({ view, viewport }: PageState): boolean {
-  return viewport.isStacked && getViewName(view) === "spacetime";
+  return isStacked(viewport) && getViewName(view) === "spacetime";
 }
 
 /** The open layers of `state`, the topmost first. */

@@ -7,10 +7,10 @@ import { notify } from "../notices/noticeActions.ts";
 import { withRunUncovered } from "../openViews.ts";
 import { openShardFor } from "../shards/shardSelection.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
-import { canShowPartitionPanel } from "./decideLayout.ts";
+import { CLOSED_PANEL, canShowInspector, canShowPartitionPanel } from "./decideLayout.ts";
 import type { OpenDialog } from "./dialogs.ts";
 import { raiseLayer, viewHidesSidePanel } from "./layers.ts";
-import type { Layer, PanelCover, PanelName, Viewport } from "./layoutState.ts";
+import { isStacked, type Layer, type PanelCover, type PanelName, type Viewport } from "./layoutState.ts";
 
 /** Puts the side panel in front of the timeline, and closes a view that would hide it. */
 function bringSideToFront(state: PageState, layer: Layer): StateChange {
@@ -31,7 +31,7 @@ export function openPanel(state: PageState, panel: PanelName): StateChange {
 }
 
 export function closePanel(): StateChange {
-  return { panelMode: "closed", panelCover: undefined, searchFocusRequests: 0 };
+  return CLOSED_PANEL;
 }
 
 function expandTimeline(state: PageState): StateChange {
@@ -48,6 +48,8 @@ export const layoutActions = {
   viewportChanged: (_, viewport: Viewport): StateChange => ({ viewport }),
   openPanel,
   closePanel,
+  /** In a single column, the side panel would hide the goal. */
+  advancePuzzle: (state): StateChange => (isStacked(state.viewport) ? CLOSED_PANEL : state),
   /** Opens the settings of the link for the direction from `from` to `to`. */
   openLinkSettings: (state, from: Address, to: Address): StateChange => ({
     ...openPanel(state, "settings"),
@@ -58,8 +60,10 @@ export const layoutActions = {
   linkSettingsFocused: (): StateChange => ({ shouldFocusLink: false }),
   settingFocused: (): StateChange => ({ settingToFocus: undefined }),
   openInspector: (state, target: InspectionTarget): StateChange => ({
-    ...bringSideToFront(state, "panelCover"),
-    panelCover: { kind: "inspector", target },
+    ...(canShowInspector(state) && {
+      ...bringSideToFront(state, "panelCover"),
+      panelCover: { kind: "inspector", target },
+    }),
     selection: undefined,
   }),
   /** Uses a dialog where the side panel has no place. */
@@ -75,7 +79,7 @@ export const layoutActions = {
   collapseTimeline: (): StateChange => ({ isTimelineOpen: false }),
   /** Turns the clock into a field. A phone has its clock in the expanded timeline. */
   askForTime: (state): StateChange => ({
-    ...(state.viewport.isSmall && state.viewport.isStacked && expandTimeline(state)),
+    ...(state.viewport.size === "narrow" && expandTimeline(state)),
     clockFocusRequests: state.clockFocusRequests + 1,
   }),
   openDialog,

@@ -7,19 +7,20 @@ import type { OpenDialog } from "./dialogs.ts";
 export const PANEL_NAMES = ["search", "write", "events", "settings"] as const;
 export type PanelName = (typeof PANEL_NAMES)[number];
 
-/**
- * How much the page can show at once. A "stacked" page has one column, in which the space-time diagram needs the side
- * panel's place. A "small" page also has room for only one of the side panel and the expanded timeline.
- */
 export interface Viewport {
-  readonly isStacked: boolean;
-  readonly isSmall: boolean;
+  /**
+   * Each size has the limits of the sizes before it:
+   * - `cramped`: the side panel leaves too little width for two maps.
+   * - `stacked`: there is one column, in which the space-time diagram needs the side panel's place.
+   * - `narrow`: there is room for only one of the side panel and the expanded timeline.
+   */
+  readonly size: "wide" | "cramped" | "stacked" | "narrow";
   /** True in an iframe, which has no timeline, and a side panel only beside a history. */
   readonly isEmbedded: boolean;
 }
 
 /** "following" keeps the chosen item followed after the user has switched from the Write panel to another panel. */
-export type PanelMode = "closed" | "open" | "following";
+type PanelMode = "closed" | "open" | "following";
 
 /** Borrows the side panel, and gives it back when it closes. It is never saved as the chosen panel. */
 export type PanelCover =
@@ -50,10 +51,19 @@ export interface Layout {
   readonly isFollowing: boolean;
 }
 
+export function isStacked({ size }: Viewport): boolean {
+  return size === "stacked" || size === "narrow";
+}
+
+/** The mode of a side panel that stays as it is, except that following has ended. */
+export function withoutFollowing(panelMode: PanelMode): PanelMode {
+  return panelMode === "following" ? "open" : panelMode;
+}
+
 export interface LayoutState extends OpenViews {
   /** Only `decideLayout` writes this. Components read it instead of the fields below, which hold the user's wishes. */
   readonly layout: Layout;
-  /** The open layers, the last one opened first. `decideLayout` adds and removes them. */
+  /** The open layers, the last one opened first. An action may raise one; `decideLayout` adds and removes them. */
   readonly layers: readonly Layer[];
   readonly viewport: Viewport;
   /** The chosen panel, which is remembered while the side panel is closed. */
@@ -80,7 +90,7 @@ export const INITIAL_LAYOUT_STATE: LayoutState = {
   ...withViews([]),
   layout: { sidePanel: undefined, isTimelineExpanded: false, isFollowing: false },
   layers: [],
-  viewport: { isStacked: false, isSmall: false, isEmbedded: false },
+  viewport: { size: "wide", isEmbedded: false },
   panel: "search",
   panelMode: "closed",
   panelCover: undefined,

@@ -16,6 +16,7 @@ import {
 import { getShownShard, isShardView, NO_SELECTION } from "../shards/shardSelection.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
 import { getViewName, isPageView, type MainViewName } from "../views.ts";
+import { CLOSED_PANEL } from "./decideLayout.ts";
 
 function openView(state: PageState, view: MainViewName): StateChange {
   const reason = whyViewUnavailable(state, view);
@@ -81,8 +82,9 @@ export const viewActions = {
   },
   selectInSpacetime: (_, spacetimeSelection: DiagramSelection): StateChange => ({ spacetimeSelection }),
   chooseWhatToCompare: (_, compareChoices: CompareChoices): StateChange => ({ compareChoices }),
-  /** Opens the map with the current search on two replicas. */
-  openMapPair: (state, mapPair: ReplicaPair): StateChange => openMap(state, { mapPair }),
+  /** Opens the map with the current search on two replicas, which may need the side panel's width. */
+  openMapPair: (state, mapPair: ReplicaPair): StateChange =>
+    openMap(state, { mapPair, ...(state.viewport.size !== "wide" && CLOSED_PANEL) }),
   /** Undefined returns to a single map. */
   chooseMapPair: (_, mapPair: ReplicaPair | undefined): StateChange => ({ mapPair }),
   /** Choosing the same replica again shows all replicas. */

@@ -1,4 +1,5 @@
 import type { Guess } from "../../../model/protocol/lessons/lessonScenes.ts";
+import { withoutFollowing } from "../layout/layoutState.ts";
 import { clearTemporaryNotice } from "../notices/noticeActions.ts";
 import { withViews } from "../openViews.ts";
 import { resetSearch } from "../search/searchActions.ts";
@@ -33,14 +34,14 @@ function changeWhatIf(state: PageState, change: (whatIf: WhatIfState) => WhatIfS
 }
 
 /** What a lesson closes while it is open. */
-export type LayoutBeforeLesson = Pick<PageState, "showsProtocolMarks" | "panelMode" | "isTimelineOpen">;
+type LayoutBeforeLesson = Pick<PageState, "showsProtocolMarks" | "panelMode" | "isTimelineOpen">;
 
 export const lessonActions = {
   openScenario,
   hideScenarioCard: (): StateChange => ({ isScenarioCardHidden: true }),
   lessonLoadStarted: ({ panelMode }, loadingScenario: LoadedScenario): StateChange => ({
     loadingScenario,
-    panelMode: panelMode === "closed" ? "closed" : "open",
+    panelMode: withoutFollowing(panelMode),
   }),
   /** Does nothing if the user has asked for another lesson meanwhile. */
   lessonLoadEnded: (state, scenario: LoadedScenario): StateChange =>
@@ -58,6 +59,7 @@ export const lessonActions = {
     views: readonly MainViewName[] | undefined,
   ): StateChange => ({
     ...saved,
+    panelMode: withoutFollowing(saved.panelMode),
     ...(views && withViews(views)),
   }),
   /** If the event for which a scene waits never happens in this run, only the text of the scene is shown. */

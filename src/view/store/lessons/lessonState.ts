@@ -31,7 +31,7 @@ export interface LoadedScenario {
 export type LoadedLesson = LoadedScenario & { readonly lesson: GuidedLesson };
 
 export interface LessonState {
-  /** The lesson that is being played. `hidesLesson` hides its card. */
+  /** The scenario, lesson or puzzle that is being played. */
   readonly scenario: LoadedScenario | undefined;
   readonly isScenarioCardHidden: boolean;
   /** The lesson that is being opened. Until it is ready, the page shows the previous run. */

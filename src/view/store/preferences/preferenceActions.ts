@@ -1,17 +1,19 @@
+import type { Layer } from "../layout/layoutState.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
 import type { AppliedTheme, ThemeChoice } from "./preferenceState.ts";
 
 /** The choices that the browser remembers between visits. */
-export interface StoredPreferences
-  extends Pick<PageState, "showsProtocolMarks" | "isTimelineOpen" | "hasSingleKeyShortcuts"> {
+interface StoredPreferences extends Pick<PageState, "showsProtocolMarks" | "isTimelineOpen" | "hasSingleKeyShortcuts"> {
   readonly isPanelOpen: boolean;
 }
 
 export const preferenceActions = {
   /** A link to a search or a followed item may have opened the panel already, and it then stays open. */
-  restorePreferences: ({ panelMode }, { isPanelOpen, ...preferences }: StoredPreferences): StateChange => ({
+  restorePreferences: (state, { isPanelOpen, ...preferences }: StoredPreferences): StateChange => ({
     ...preferences,
-    panelMode: isPanelOpen && panelMode === "closed" ? "open" : panelMode,
+    panelMode: isPanelOpen && state.panelMode === "closed" ? "open" : state.panelMode,
+    // A panel that is open stays in front of the remembered timeline.
+    layers: [...new Set<Layer>([...state.layers, "timeline"])],
   }),
   chooseTheme: (_, theme: ThemeChoice): StateChange => ({ theme }),
   toggleTheme: ({ appliedTheme }): StateChange => ({ theme: appliedTheme === "light" ? "dark" : "light" }),

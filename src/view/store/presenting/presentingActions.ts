@@ -15,6 +15,8 @@ import {
 } from "../lessons/lectureState.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
 
+import { stopPresenting } from "./presentingState.ts";
+
 function changeLecture(state: PageState, change: (lecture: Lecture) => Partial<Lecture>): StateChange {
   return state.lecture === undefined ? state : { lecture: { ...state.lecture, ...change(state.lecture) } };
 }
@@ -39,15 +41,7 @@ function changeExercise(
 
 export const presentingActions = {
   startPresenting: (): StateChange => ({ isPresenting: true }),
-  /** Ends the presentation but keeps its vote counts. */
-  stopPresenting: ({ lecture }): StateChange => ({
-    isPresenting: false,
-    lecture: lecture && {
-      ...lecture,
-      isBlack: false,
-      classSession: lecture.classSession && { ...lecture.classSession, showsCode: false },
-    },
-  }),
+  stopPresenting,
   lectureBegan: (_, lecture: Lecture): StateChange => ({ lecture }),
   /** Undefined returns to the order of the catalog. Choosing a lecture, even the same one, restarts the timetable. */
   followLecture: ({ lecture }, followedLecture: string | undefined): StateChange => ({

@@ -5,7 +5,7 @@ import type { Lecture } from "../lessons/lectureState.ts";
 export interface PresentingState {
   /** True while the page is presented to a class. */
   readonly isPresenting: boolean;
-  /** The lecture's state. It outlives `presents`, so that leaving presenter mode by accident does not lose votes. */
+  /** The lecture's state. It outlives `isPresenting`, so that leaving presenter mode by accident does not lose votes. */
   readonly lecture: Lecture | undefined;
   /** The name of the suggested lecture that Next lesson follows. Undefined follows the catalog. */
   readonly followedLecture: string | undefined;
@@ -16,3 +16,15 @@ export const INITIAL_PRESENTING_STATE: PresentingState = {
   lecture: undefined,
   followedLecture: undefined,
 };
+
+/** Ends the presentation but keeps its vote counts. */
+export function stopPresenting({ lecture }: PresentingState): Partial<PresentingState> {
+  return {
+    isPresenting: false,
+    lecture: lecture && {
+      ...lecture,
+      isBlack: false,
+      classSession: lecture.classSession && { ...lecture.classSession, showsCode: false },
+    },
+  };
+}

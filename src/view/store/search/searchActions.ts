@@ -48,7 +48,7 @@ export const searchActions = {
   chooseQuery,
   /** The map shows the answer, and a side panel that is open shows the details. */
   searchFromMap: (state, query: SearchQuery): StateChange => ({
-    ...choosePanel(state, "search"),
+    ...(state.panelCover === undefined ? choosePanel(state, "search") : openPanel(state, "search")),
     ...chooseQuery(state, query),
   }),
   /** Notes the text that becomes the query once it has been embedded. Undefined drops it. */
@@ -83,13 +83,9 @@ export const searchActions = {
   shardSearchStopped: (): StateChange => ({ shardPreview: undefined }),
   /** Offers the explanation of the open result to the headline. Undefined withdraws it. */
   explainResult: (_, resultStory: ResultStory | undefined): StateChange => ({ resultStory }),
-  /** Selects what a link or an autosave had selected in the search panel and on the map. */
-  restoreSearch: (
-    state,
-    panel: Pick<SearchPanelState, "clientId" | "replicaId" | "item">,
-    markedId: string | undefined,
-  ): StateChange => ({
-    ...changePanel(state, panel),
+  /** Restores what a link or an autosave had chosen. With `page`, the panel opens. */
+  restoreSearch: (state, choices: Partial<SearchPanelState>, markedId: string | undefined): StateChange => ({
+    ...(choices.page === undefined ? changePanel(state, choices) : showSearch(state, choices)),
     mapMark: markedId === undefined ? undefined : { itemId: markedId, query: state.query.vector },
   }),
   /** Shows the search that answers a lesson's question, at first as its client sees it. */

@@ -1,5 +1,6 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { FollowingState } from "../following/followingState.ts";
+import { withoutFollowing } from "../layout/layoutState.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
 import type { HypotheticalChange, Selection } from "./selectionState.ts";
 
@@ -21,8 +22,8 @@ export const selectionActions = {
   /** Shows what a change to a machine or zone would do. Undefined ends the preview. */
   previewChange: (_, previewedChange: HypotheticalChange | undefined): StateChange => ({ previewedChange }),
   /** Selects what a link or an autosave had selected. With `isFollowing`, the side panel opens and the item is followed. */
-  restoreSelection: (state, selection: RestoredSelection, isFollowing: boolean): StateChange => {
-    if (isFollowing) return { ...selection, panelMode: "following" };
-    return { ...selection, panelMode: state.panelMode === "closed" ? "closed" : "open" };
-  },
+  restoreSelection: (state, selection: RestoredSelection, isFollowing: boolean): StateChange => ({
+    ...selection,
+    panelMode: isFollowing ? "following" : withoutFollowing(state.panelMode),
+  }),
 } satisfies Transitions;

@@ -79,7 +79,7 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
   const isDark = matchMedia("(prefers-color-scheme: dark)").matches;
   document.documentElement.dataset.theme = isDark ? "dark" : "light";
   const { all, panel, foot } = getInitialPanels(location);
-  // On a phone, `decideLayout` will give the room to the side panel.
+  // On a phone, `decideLayout` will collapse the timeline to make room for the side panel.
   const isTimelineExpanded = foot && !(panel && matchMedia(NARROW_VIEWPORT).matches);
   const scope = all ? "all" : "plain";
   const container = createElement("div", "stage-plane");

@@ -12,10 +12,11 @@ import { closeTopmostLayer } from "../../../../src/view/ui/shared/actions/dismis
 import { r2 } from "../../../support/frameBuilders.ts";
 
 const VIEWPORTS = {
-  desktop: { isStacked: false, isSmall: false, isEmbedded: false },
-  tablet: { isStacked: true, isSmall: false, isEmbedded: false },
-  phone: { isStacked: true, isSmall: true, isEmbedded: false },
-};
+  desktop: { size: "wide", isEmbedded: false },
+  "phone in landscape": { size: "cramped", isEmbedded: false },
+  tablet: { size: "stacked", isEmbedded: false },
+  phone: { size: "narrow", isEmbedded: false },
+} as const;
 
 /** Something that the user can open. `isOpen` reads the user's wish, and `isShown` reads the screen. */
 interface Part {
@@ -124,13 +125,14 @@ it("shows the side panel only where it has room, and hides nothing that has room
       for (const { run } of history) {
         run(store);
         const { layout, viewport, view, panelMode, panelCover, isTimelineOpen } = store.getState();
+        const isNarrow = viewport.size === "narrow";
         const isPlaceTaken =
           view === "compare" ||
-          (viewport.isStacked && view === "both") ||
-          (viewport.isSmall && layout.isTimelineExpanded);
+          ((isNarrow || viewport.size === "stacked") && view === "both") ||
+          (isNarrow && layout.isTimelineExpanded);
         const hasPanel = layout.sidePanel !== undefined;
         expect(hasPanel).toBe((panelMode !== "closed" || panelCover !== undefined) && !isPlaceTaken);
-        expect(layout.isTimelineExpanded).toBe(isTimelineOpen && view !== "compare" && !(viewport.isSmall && hasPanel));
+        expect(layout.isTimelineExpanded).toBe(isTimelineOpen && view !== "compare" && !(isNarrow && hasPanel));
         if (layout.sidePanel === "write") expect(layout.isFollowing).toBe(true);
         if (panelMode === "closed") expect(layout.isFollowing).toBe(false);
         if (layout.sidePanel === "partitionForm") expect(view).toBe("stage");
@@ -175,7 +177,7 @@ it("closes something visible with each Escape, until nothing is open", () => {
   );
 });
 
-it("gives the Write panel the room of the timeline when a phone is turned, and returns both afterwards", () => {
+it("gives the Write panel the room of the timeline when a phone is turned, and keeps following behind the timeline", () => {
   const store = createStore();
   const { toggleTimeline, openWritePanel, viewportChanged } = store.getState();
   toggleTimeline();
@@ -186,6 +188,40 @@ it("gives the Write panel the room of the timeline when a phone is turned, and r
   expect(store.getState().layout).toEqual({ sidePanel: undefined, isTimelineExpanded: true, isFollowing: true });
   viewportChanged(VIEWPORTS.desktop);
   expect(store.getState().layout).toEqual({ sidePanel: "write", isTimelineExpanded: true, isFollowing: true });
+});
+
+it("returns from the inspector to the panel on a phone, although the timeline was expanded in between", () => {
+  const store = createStore();
+  const state = store.getState();
+  state.viewportChanged(VIEWPORTS.phone);
+  state.openPanel("search");
+  state.toggleTimeline();
+  state.openInspector({ kind: "replica", replicaId: r2 });
+  state.uncoverPanel();
+  expect(store.getState().layout).toMatchObject({ sidePanel: "search", isTimelineExpanded: false });
+});
+
+it("keeps a restored link's panel in front of the remembered timeline", () => {
+  const store = createStore();
+  const state = store.getState();
+  state.viewportChanged(VIEWPORTS.phone);
+  restoreLink(state, "write", "stage", true);
+  state.restorePreferences({
+    isPanelOpen: false,
+    isTimelineOpen: true,
+    showsProtocolMarks: false,
+    hasSingleKeyShortcuts: true,
+  });
+  expect(store.getState().layout).toEqual({ sidePanel: "write", isTimelineExpanded: false, isFollowing: true });
+});
+
+it("never presents the drill's table", () => {
+  const store = createStore();
+  store.getState().startPresenting();
+  store.getState().openView("drill");
+  expect(store.getState()).toMatchObject({ view: "drill", isPresenting: false });
+  store.getState().startPresenting();
+  expect(store.getState()).toMatchObject({ view: "stage", isPresenting: true });
 });
 
 it("never lets a subscriber see a view that does not fit an iframe", () => {

@@ -26,7 +26,8 @@ function selectPanels(state: ViewState): UiPreferences {
   const { showsProtocolMarks, isTimelineOpen, hasSingleKeyShortcuts } = state;
   return {
     all: showsProtocolMarks,
-    panel: state.panelMode !== "closed",
+    // A phone reopens with the part that was in front.
+    panel: state.panelMode !== "closed" && !(isTimelineOpen && state.viewport.size === "narrow"),
     foot: isTimelineOpen,
     keys: hasSingleKeyShortcuts,
   };

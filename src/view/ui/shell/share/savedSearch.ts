@@ -11,6 +11,7 @@ import { setDefaultQuery, setTextQuery } from "../../../controllers/search/searc
 import { createVectorQuery, selectDataset } from "../../../controllers/search/searchQueries.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
+import type { SearchPanelState } from "../../../store/search/searchPanelState.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -88,11 +89,12 @@ export async function restoreSearch(services: AppServices, saved: SavedSearch): 
   store.getState().chooseQuery(similarTo === undefined ? EMPTY_QUERY : await findSimilarQuery(services, similarTo));
   if (similarTo === undefined) await restoreTextQuery(services, saved);
   const item = result === undefined ? undefined : await session.query("item", result);
-  const source = {
+  const choices: Partial<SearchPanelState> = {
     replicaId: replica ? replicaId(replica) : undefined,
     clientId: client ? clientId(client) : undefined,
+    item,
+    // An iframe has no side panel.
+    ...(page !== undefined && !isEmbedded() && { page: item?.id === result ? page : "results" }),
   };
-  store.getState().restoreSearch({ ...source, item }, marked);
-  // An iframe has no side panel.
-  if (page !== undefined && !isEmbedded()) store.getState().showSearch(item?.id === result ? { page } : {});
+  store.getState().restoreSearch(choices, marked);
 }

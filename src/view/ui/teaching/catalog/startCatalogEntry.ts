@@ -13,7 +13,7 @@ function loadCornerCase(name: string): LoadedScenario | undefined {
   return scenario.ok ? builtInToLoadedScenario(scenario.value) : undefined;
 }
 
-/** Opens a lesson, puzzle or corner case in a run of its own and, if `presents` is true, presents it to a class. */
+/** Opens a lesson, puzzle or corner case in a run of its own and, if `isPresenting` is true, presents it to a class. */
 export function startCatalogEntry(
   services: AppServices,
   { kind, name, title }: CatalogEntry,

@@ -10,7 +10,6 @@ import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts"
 import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { saveSolvedPuzzle } from "../../../storage/solvedPuzzles.ts";
 import { isLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
-import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
 import { focusNarration } from "../../shared/browser/useFocusRecovery.ts";
@@ -19,7 +18,6 @@ import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { LinkField } from "../../shared/controls/LinkField.tsx";
 import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
-import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { LessonPanel } from "../lessons/LessonPanel.tsx";
 import { PresentButton } from "../lessons/PresentButton.tsx";
@@ -148,10 +146,8 @@ function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
   const { openDialog, openPanel, openView } = services.store.getState();
   const isCluster = useView(({ sharded }) => sharded === undefined);
   const [label, perform] = getPrimaryAction(services, props);
-  const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const advance = () => {
-    // On a phone, the side panel hides the goal.
-    if (isPhone) services.store.getState().closePanel();
+    services.store.getState().advancePuzzle();
     void notifyOnError(services, perform);
   };
   usePuzzleKeys(advance);

@@ -46,10 +46,6 @@ export default function DrillView(): ReactNode {
   const stageSetup = useStageSetup(services);
   useHiddenRun(services);
   useEffect(() => {
-    // Closing a presented view can lead here, and a presentation has no room for the table.
-    if (services.store.getState().isPresenting) services.store.getState().stopPresenting();
-  }, [services]);
-  useEffect(() => {
     drill.resume();
     return () => drill.suspend();
   }, [drill]);

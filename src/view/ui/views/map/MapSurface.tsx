@@ -76,14 +76,13 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
     };
   }, [scene, renderer, onMap]);
   const mark = useView((state) => (selectMarkedResult(state) === undefined ? undefined : state.mapMark));
-  // A newly marked result may be outside a zoomed map, or behind a phone's panel.
+  // A newly marked result may be outside a zoomed map, or outside a phone's screen.
   useEffect(() => {
     if (mark === undefined || map === undefined) return;
     map.resetView();
     if (!matchMedia(PHONE_VIEWPORT).matches) return;
-    scene.services.store.getState().closePanel();
     requestAnimationFrame(() => surface.current?.scrollIntoView({ block: "nearest" }));
-  }, [scene, map, mark]);
+  }, [map, mark]);
   const text =
     isDown && shownReplica !== "all"
       ? `${shownName(shownReplica)} is down, so it has nothing in memory.`

@@ -28,13 +28,13 @@ function cardTexts(
   } = simpleCardText(story, {
     lag,
     queueDepth,
-    missingCount: missing,
+    missingCount: missingCount,
     backlogLines: 1,
     textSize,
     namesFollower,
-    lostCount: gone,
+    lostCount: lostCount,
     isTerse,
-    hasLossLine: gone > 0 && !isTerse,
+    hasLossLine: lostCount > 0 && !isTerse,
   });
   return [...title, ...backlog, ...note].flatMap(({ text }) => (text === "" ? [] : [text]));
 }

@@ -9,6 +9,7 @@ import {
 import {
   getSceneAnswer,
   getSceneQuestion,
+  type LessonProgress,
   selectLessonProgress,
 } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
@@ -22,7 +23,7 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
   const scenario = loadBuiltInLesson("one-write");
   if ("problem" in scenario) throw new Error(scenario.problem);
   const play = () => selectLessonProgress(page.store.getState());
-  const stands = (expected: object) => vi.waitFor(() => expect(play()).toMatchObject(expected));
+  const stands = (expected: Partial<LessonProgress>) => vi.waitFor(() => expect(play()).toMatchObject(expected));
   await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
   await stands({ sceneIndex: 1, step: "answered" });
   const before = play();
@@ -42,10 +43,10 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
   const trial = other && getSceneQuestion(other)?.wrong?.[0]?.trial;
   if (trial === undefined) throw new Error("The wrong guess has no run.");
   await tryGuess(page, trial);
-  for (const at of [0, 1]) {
-    await stands({ at });
+  for (const sceneIndex of [0, 1]) {
+    await stands({ sceneIndex });
     if (play()?.step === "coming") goToNextLessonStep(page);
-    await stands({ at, step: "said" });
+    await stands({ sceneIndex, step: "said" });
     goToNextLessonStep(page);
   }
   await stands({ sceneIndex: 0, step: "answered", guesses: [0] });

@@ -6,10 +6,8 @@ import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { ReplicaPair, SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { formatNames } from "../../../../store/format.ts";
 import { findDisagreeingReplicas } from "../../../../store/search/searchPair.ts";
-import { CRAMPED_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
 
 /**
  * Under a steady load of writes, answers differ only briefly. The offer therefore stays until the query, the run or
@@ -18,7 +16,6 @@ import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
 export function PairOffer({ comparison }: { readonly comparison: SearchComparison }): ReactNode {
   const { store } = useServices();
   const subject = useView(useShallow(({ query, runId, shard }) => [query.vector, runId, shard]));
-  const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const [last, setLast] = useState<{
     readonly comparison: SearchComparison;
     readonly subject: typeof subject;
@@ -29,10 +26,7 @@ export function PairOffer({ comparison }: { readonly comparison: SearchCompariso
   if (last?.comparison !== comparison)
     setLast({ comparison, subject, pair: findDisagreeingReplicas(comparison) ?? keptPair });
   if (keptPair === undefined) return null;
-  const openPair = (): void => {
-    store.getState().openMapPair(keptPair);
-    if (isCramped) store.getState().closePanel();
-  };
+  const openPair = (): void => store.getState().openMapPair(keptPair);
   return (
     <LinkButton isStandalone onPress={openPair}>
       Compare {formatNames(keptPair)} side by side
