@@ -87,7 +87,7 @@ it("names the right cause in receipts, the story and explanations", async () => 
     const why = await session.query("why", { kind: "fact", at, sequence });
     causes.push(why?.reason.causes.map(({ claim }) => claim));
   }
-  expect(causes).toMatchObject([[{ cause: "absent" }], [{ cause: "unsearchable" }]]);
+  expect(causes).toMatchObject([[{ state: "absent" }], [{ state: "unsearchable" }]]);
 });
 
 it.each([

@@ -78,7 +78,7 @@ function upToClosing(text: string, from: number): string {
 }
 
 /** Components so small that `:has()` on them is cheap. */
-const SMALL_COMPONENTS = /\.(?:tip-anchor|ringed|button)$/;
+const SMALL_COMPONENTS = /\.(?:tip-anchor|focus-ring|button)$/;
 
 /**
  * Finds `:has()` conditions on large containers that look deeper than direct children. Their text changes on every
