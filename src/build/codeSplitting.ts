@@ -9,6 +9,13 @@ const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/files/imageExpor
 const MODEL_RUNTIME_MODULES =
   /[\\/](onnxruntime-web|@huggingface|host[\\/]texts[\\/](modelRuntime|miniLm)\.ts)([\\/]|$)/;
 
+/**
+ * The parts of d3 that only lazily loaded views use. Every import of d3 reaches them through its index, so they would
+ * otherwise count as imports of the controls.
+ */
+const LAZY_D3_MODULES =
+  /[\\/]d3-(color|dsv|ease|format|interpolate|path|quadtree|scale|shape|timer|transition|zoom)[\\/]/;
+
 /** The built files that a browser must download only when the user asks for the model. */
 export const MODEL_RUNTIME_FILES = /^assets\/(modelRuntime-.*\.js|ort-wasm.*\.wasm)$/;
 
@@ -45,7 +52,7 @@ export function defineChunks(
         const entryTests = entries.map((entry) => matches.expectModule(entry));
         const isEntry = (id: string) => entryTests.some((test) => test(id));
         return {
-          name: (id, build) => (isReachableFrom(isEntry, id, build) ? name : null),
+          name: (id, build) => (!LAZY_D3_MODULES.test(id) && isReachableFrom(isEntry, id, build) ? name : null),
           debugName: name,
           priority: 1 - index / parts.length,
         };
