@@ -14,13 +14,13 @@ import { SLOW_RATE } from "./view/layout/timeline/playbackSpeeds.ts";
 import { importLecturerTokenFromUrl } from "./view/storage/lecturerToken.ts";
 import { getPreviousAutosaveId } from "./view/storage/tabId.ts";
 import { FrameSource } from "./view/store/frameSource.ts";
-import { createViewStore, type ViewStore } from "./view/store/viewStore.ts";
+import type { ViewStore } from "./view/store/viewStore.ts";
 import { enableOfflineSupport } from "./view/ui/shared/browser/offlineSupport.ts";
 import { retryWithBackoff } from "./view/ui/shared/browser/retry.ts";
 import { installTranslationGuard } from "./view/ui/shared/browser/translationGuard.ts";
 import { installUiScaling } from "./view/ui/shared/browser/uiScale.ts";
 import type { AppServices } from "./view/ui/shared/hooks/appContext.ts";
-import { startFrameLoop } from "./view/ui/shared/startup/frameLoop.ts";
+import { playStartupFrames } from "./view/ui/shared/startup/startupFrames.ts";
 import { showStartupScreen } from "./view/ui/shell/firstPicture.ts";
 
 /** How long each startup step waits for the run requested in the URL. */
@@ -58,9 +58,6 @@ function hasRequestedRun(): boolean {
   query.delete("show");
   return location.hash.length > 1 || query.size > 0 || getPreviousAutosaveId() !== undefined;
 }
-
-/** The services that exist before the full UI has been loaded. */
-type EarlyServices = Pick<AppServices, "session" | "frames" | "store">;
 
 /** Finishes opening the requested run once the app's services exist. */
 type FinishOpening = (services: AppServices) => Promise<void>;
@@ -143,40 +140,51 @@ function waitForPaint(): Promise<void> {
 }
 
 /** Draws just the replicas and links of the default run, then loads the full UI to replace them. */
-async function showDefaultRun(root: HTMLElement, core: EarlyServices): Promise<void> {
-  await waitForFirstState(core.store);
+async function showDefaultRun(root: HTMLElement, session: PageSession): Promise<AppServices> {
+  const frames = new FrameSource();
+  const startup = playStartupFrames(session, frames);
+  await startup.firstFrame;
   // Without a frame, the run has failed, and only the full UI can say so.
-  const screen = core.frames.latest === undefined ? undefined : showStartupScreen(root, core.frames);
+  const screen = frames.latest === undefined ? undefined : showStartupScreen(root, frames);
   if (screen !== undefined) await waitForPaint();
   const retries = screen === undefined ? { maxAttempts: MAX_LOAD_ATTEMPTS } : { onMissing: screen.showLoadFailure };
-  const { mountPage, workerServices } = await retryWithBackoff(importPage, retries);
-  const services = { ...core, ...workerServices };
+  const { mountPage, connectStore, workerServices } = await retryWithBackoff(importPage, retries);
+  const services = { session, frames, store: connectStore(session, frames, await startup.stop()), ...workerServices };
+  await waitForFirstState(services.store);
   mountPage(root, services);
   screen?.end();
   void scheduleAutosave(services);
+  return services;
 }
 
 /** Finishes opening the requested run, and mounts the full UI. */
-async function showRequestedRun(root: HTMLElement, core: EarlyServices, finishOpening: FinishOpening): Promise<void> {
-  const { mountPage, workerServices } = await retryWithBackoff(importPage, { maxAttempts: MAX_LOAD_ATTEMPTS });
-  const services = { ...core, ...workerServices };
+async function showRequestedRun(
+  root: HTMLElement,
+  session: PageSession,
+  finishOpening: FinishOpening,
+): Promise<AppServices> {
+  const { mountPage, connectStore, workerServices } = await retryWithBackoff(importPage, {
+    maxAttempts: MAX_LOAD_ATTEMPTS,
+  });
+  const frames = new FrameSource();
+  const services = { session, frames, store: connectStore(session, frames), ...workerServices };
+  await waitForFirstState(services.store);
   const runOpened = notifyOnError(services, () => finishOpening(services));
   // Wait briefly for the requested run. If it takes longer, the UI shows its progress.
   await Promise.race([runOpened, sleep(INITIAL_RUN_WAIT_MS)]);
-  await waitForFirstState(services.store);
   mountPage(root, services);
   void runOpened.then(() => scheduleAutosave(services));
+  return services;
 }
 
-/** Starts the frame loop and mounts the UI once it has something to show. */
+/** Mounts the UI once it has something to show. */
 async function mountApp(root: HTMLElement, { session, finishOpening }: Startup): Promise<void> {
-  const core = { session, frames: new FrameSource(), store: createViewStore() };
   await session.setPlaybackRate(SLOW_RATE);
-  startFrameLoop(core);
-  if (finishOpening === undefined) await showDefaultRun(root, core);
-  else await showRequestedRun(root, core, finishOpening);
+  const { store } = await (finishOpening
+    ? showRequestedRun(root, session, finishOpening)
+    : showDefaultRun(root, session));
   void preloadScripts();
-  void sleep(BACKGROUND_WORK_DELAY_MS).then(() => enableOfflineSupport(core.store));
+  void sleep(BACKGROUND_WORK_DELAY_MS).then(() => enableOfflineSupport(store));
 }
 
 async function start(): Promise<void> {

@@ -2,10 +2,14 @@
 
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import type { FrameCollector } from "../../store/frameCollector.ts";
+import type { FrameSource } from "../../store/frameSource.ts";
+import { createViewStore, type ViewStore } from "../../store/viewStore.ts";
 import { stripContentParams } from "../shared/browser/pageUrl.ts";
 import { resolveTheme } from "../shared/browser/theme.ts";
 import { Button } from "../shared/controls/Button.tsx";
 import type { AppServices } from "../shared/hooks/appContext.ts";
+import { type FrameLoopOptions, startFrameLoop } from "../shared/startup/frameLoop.ts";
 import { App } from "./App.tsx";
 import "../shared/styles/page.css";
 import "./app.css";
@@ -46,6 +50,17 @@ function StartupError({ reason, isTimeout }: StartupFailure) {
       </div>
     </main>
   );
+}
+
+/** Creates the view store, and starts the frame loop that fills it. */
+export function connectStore(
+  session: FrameLoopOptions["session"],
+  frames: FrameSource,
+  collector?: FrameCollector,
+): ViewStore {
+  const store = createViewStore();
+  startFrameLoop({ session, frames, store, collector });
+  return store;
 }
 
 /** Renders the page. The stage is already drawn when this returns, so that it never disappears from the screen. */

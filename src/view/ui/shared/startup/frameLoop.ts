@@ -89,11 +89,13 @@ const browserClock: FrameClock = {
   isCalm: () => matchMedia(REDUCED_MOTION_QUERY).matches,
 };
 
-interface FrameLoopOptions {
+export interface FrameLoopOptions {
   readonly session: Pick<ClusterSession, "pull" | "showShard"> & SessionActivity;
   readonly frames: FrameSource;
   readonly store: ViewStore;
   readonly clock?: FrameClock;
+  /** Holds what earlier frames have delivered, if the run was already playing. */
+  readonly collector?: FrameCollector | undefined;
 }
 
 /** The session's current frame, about the shard that the user has opened. */
@@ -135,8 +137,13 @@ function isInProgress({ isPlaying, loadProgress, indexProgress, failure, isTraci
 }
 
 /** Pulls one frame per screen refresh for as long as anything may change. Returns a function that stops the loop. */
-export function startFrameLoop({ session, frames, store, clock = browserClock }: FrameLoopOptions): () => void {
-  const collector = new FrameCollector();
+export function startFrameLoop({
+  session,
+  frames,
+  store,
+  clock = browserClock,
+  collector = new FrameCollector(),
+}: FrameLoopOptions): () => void {
   const apply = createFrameApplier(store);
   let storyRequest: Promise<void> | undefined;
   let regionRequest: Promise<void> | undefined;

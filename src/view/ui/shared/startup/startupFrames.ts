@@ -1,0 +1,41 @@
+/**
+ * Plays the default run while the page's script is still on its way. The view store and the frame loop are part of that
+ * script, so that the first picture need not wait for them.
+ */
+
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { FrameCollector } from "../../../store/frameCollector.ts";
+import type { FrameSource } from "../../../store/frameSource.ts";
+
+export interface StartupFrames {
+  /** Resolves once the first frame is published, or the session has failed to return it. */
+  readonly firstFrame: Promise<void>;
+  /** Stops, and returns the events and samples so far, because each of them arrives in only one frame. */
+  readonly stop: () => Promise<FrameCollector>;
+}
+
+/** Pulls one frame for each screen refresh. */
+export function playStartupFrames(session: Pick<ClusterSession, "pull">, frames: FrameSource): StartupFrames {
+  const collector = new FrameCollector();
+  let isStopped = false;
+  const pull = async (): Promise<void> => {
+    // The frame loop asks again, and shows the error if the session still fails.
+    const frame = await session.pull().catch(() => undefined);
+    if (frame !== undefined) {
+      collector.add(frame);
+      frames.publish(frame);
+    }
+    requestAnimationFrame(() => {
+      if (!isStopped) lastPull = pull();
+    });
+  };
+  let lastPull = pull();
+  return {
+    firstFrame: lastPull,
+    stop: async () => {
+      isStopped = true;
+      await lastPull;
+      return collector;
+    },
+  };
+}
