@@ -24,7 +24,6 @@ export interface AppServices {
   readonly measureStores: MeasureCapacities;
   readonly measureExercises: MeasureExercises;
   readonly judgePuzzle: JudgePuzzle;
-  /** Parses a user's file in a worker. */
   readonly readFileInWorker: ReadFileInWorker;
   readonly embeddingService: EmbeddingService;
 }

@@ -167,7 +167,6 @@ export function clampBetween(min: number, value: number, max: number): number {
   return Math.max(min, Math.min(value, max));
 }
 
-/** A box of this size with its centre at a point. */
 export function boxCentredAt({ x, y }: Point, { width, height }: Pick<Box, "width" | "height">): Box {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
@@ -217,7 +216,6 @@ export function convexHull(points: readonly Point[]): readonly Point[] {
   return polygonHull(points.map(({ x, y }) => [x, y]))?.map(([x, y]) => ({ x, y })) ?? [];
 }
 
-/** True when the point is inside the polygon. */
 export function isInPolygon(polygon: readonly Point[], point: Point): boolean {
   return (
     polygon.length > 0 &&

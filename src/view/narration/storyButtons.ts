@@ -40,7 +40,6 @@ export function createRemoveButton(replicaId: ReplicaId): StoryButton {
   return createMembershipButton(`Remove ${shownName(replicaId)}`, { kind: "removeReplica", replicaId });
 }
 
-/** Cancels the membership request with this number. */
 export function createCancelButton(requestId: number, label = "Cancel change"): StoryButton {
   return createCommandButton(label, { kind: "cancelOrder", order: requestId });
 }

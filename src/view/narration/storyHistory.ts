@@ -9,7 +9,6 @@ import type { RunState } from "../store/runState.ts";
 interface ExecutedCommand {
   readonly event: ClusterEvent;
   readonly command: Command;
-  /** True if the user issued the command. */
   readonly isByUser: boolean;
 }
 

@@ -100,7 +100,6 @@ export interface Story {
 /** The end of a story: a question with the button that answers it, or a note. */
 export type StorySuggestion = Pick<Story, "question" | "step" | "subjectId" | "note" | "alternativeButton">;
 
-/** The parts of the view's state from which stories are made. */
 export type StoryState = Pick<
   ViewState,
   | "replicas"

@@ -5,7 +5,6 @@ import { tryLocalStorage } from "./safeLocalStorage.ts";
 
 const PREFIX = "replicascope-lecture-";
 
-/** Key for the id of a lecture in the state of an entry in the browser's history. */
 const HISTORY_STATE_KEY = "replicascope-lecture";
 
 /** The stored state of a lecture as text; undefined when there is none. */

@@ -278,7 +278,6 @@ function findKeptShard(before: ViewState, { sharded }: Frame): number | undefine
   return isKept && shard !== undefined && shard === sharded?.selectedShard ? shard : undefined;
 }
 
-/** Resets the UI state that refers to the previous run. */
 function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   const shard = findKeptShard(before, frame);
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);

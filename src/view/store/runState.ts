@@ -144,7 +144,6 @@ export interface LaneMark {
   readonly label?: string;
 }
 
-/** The state of a sharded cluster that spans all shards. */
 export interface ShardOverviewState {
   /** Names of the shards to which the displayed verdicts belong. */
   readonly worstShards: readonly string[];

@@ -8,7 +8,6 @@ import { distanceToSegment, type Point } from "../geometry.ts";
 import { lastIndexAt } from "../timeline/laneScales.ts";
 import { arrowsWithin, type LifelineInterval, type MessageArrow, type TimeScale } from "./spacetime.ts";
 
-/** The direction in which time runs in the diagram. */
 export type TimeDirection = "right" | "down";
 
 /** Zoom of the timeline: pixels for each unit of the scale, and the position of unit 0. */

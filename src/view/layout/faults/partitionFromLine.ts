@@ -9,7 +9,6 @@ import { type StageLayout, undirectedLinkKey } from "../stage/stageLayout.ts";
 export interface DrawnPartition {
   /** The two groups. The one with the lowest replica is first, and replicas come before clients. */
   readonly groups: readonly [readonly Address[], readonly Address[]];
-  /** Keys of the links that the drawn line cuts. */
   readonly crossedLinkKeys: ReadonlySet<string>;
   /** The two groups as text: "r1 r2 c1 | r3 r4 r5". */
   readonly groupsText: string;

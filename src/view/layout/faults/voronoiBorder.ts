@@ -96,7 +96,6 @@ function rotateToStartOutside(frame: Box, line: readonly Point[]): readonly Poin
   return isClosed && start > 0 ? [...line.slice(start), ...line.slice(1, start + 1)] : line;
 }
 
-/** The parts of a line that are inside `frame`. */
 function clipToFrame(frame: Box, line: readonly Point[]): readonly (readonly Point[])[] {
   const parts: Point[][] = [[]];
   for (const point of line) {

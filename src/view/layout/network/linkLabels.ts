@@ -5,7 +5,6 @@ import { type Box, boxCentredAt, centreOf, direction, movePoint, overlapArea, ty
 import { countLinksUnder, findBestFreeBox, type Obstacles } from "../stage/freeSpace.ts";
 import { type DrawnLink, type LinkPath, pointOnPath } from "./linkPaths.ts";
 
-/** A link and the position of its label. */
 export interface LinkLayout extends DrawnLink, LabelledLink {
   /** Usual round trip between the regions of the link's two ends; absent within a region. */
   readonly regionRoundTrip?: Micros;
@@ -18,7 +17,6 @@ export interface LinkLayout extends DrawnLink, LabelledLink {
 }
 
 interface LabelledLink {
-  /** Centre of the link's label. */
   readonly labelCentre: Point;
   /** Whether a message rate shown at `labelCentre` would be clear of all elements and links. */
   readonly hasRoomForRate: boolean;
@@ -37,7 +35,6 @@ const LABEL_SIZE = { width: 62, height: 20 };
 const LABEL_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.25, 0.75];
 const LABEL_OFFSETS = [0, 14, 30, 50];
 
-/** The box that a link's label takes around its centre. */
 export function labelBox(centre: Point): Box {
   return boxCentredAt(centre, LABEL_SIZE);
 }

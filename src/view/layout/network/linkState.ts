@@ -22,7 +22,6 @@ interface DirectionState {
 export interface LinkState {
   readonly forward: DirectionState;
   readonly backward: DirectionState;
-  /** True when a partition separates the two ends of the link. */
   readonly isPartitioned: boolean;
 }
 
@@ -71,7 +70,6 @@ function deviationFromDefault(
   return { slowness, latency, lossRate: loss > network.quality.loss ? loss : 0 };
 }
 
-/** The quality of a link after its latency was multiplied by `factor`. */
 export function withScaledLatency(quality: LinkQuality, factor: number): LinkQuality {
   return { ...quality, latency: scaledLatency(quality.latency, factor) };
 }

@@ -29,7 +29,6 @@ interface MapWindow {
   readonly regionRadius: number;
 }
 
-/** Number of rotations that are tried. */
 const ROTATION_COUNT = 24;
 /** Sizes that are tried, as shares of the largest possible one. */
 const SIZES = [1, 0.93, 0.86, 0.79, 0.72];

@@ -161,7 +161,6 @@ export function clientLinkSegment({ clientBox, owner }: ClientPlacement): Segmen
   return { a: centreOf(clientBox), b: owner };
 }
 
-/** The boxes that a client covers. */
 export function clientBoxes({ clientBox, label }: Pick<ClientPlacement, "clientBox" | "label">): readonly Box[] {
   return label === undefined ? [clientBox] : [clientBox, label];
 }

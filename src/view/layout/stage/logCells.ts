@@ -4,7 +4,6 @@
 export interface LogCellLayout {
   readonly cellWidth: number;
   readonly lefts: readonly number[];
-  /** The centre of each fold. */
   readonly foldCentres: readonly number[];
   /** Indices in `lefts` of the cells that follow directly after a fold. */
   readonly cellsAfterFold: readonly number[];

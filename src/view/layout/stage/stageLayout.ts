@@ -49,7 +49,6 @@ export interface ReplicaLayout extends ReplicaPosition {
   readonly faultBadge: AnchoredBox | undefined;
   /** Box for the note on lost writes that only this replica had. Without one, the card's title reports them. */
   readonly lossNote?: Box | undefined;
-  /** Radius of the touch target. */
   readonly touchRadius: number;
 }
 

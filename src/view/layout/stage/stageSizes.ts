@@ -31,7 +31,6 @@ export interface CopySpace extends StageSize {
 /** One way to draw replicas and clients, with more or less text. */
 export interface DisplayVariant {
   readonly detail: CardDetail;
-  /** The parts of a card that are drawn. */
   readonly visibleParts: "words" | "log" | "nothing";
   /** True if a card fits only one short word. */
   readonly isTerse: boolean;
@@ -135,14 +134,12 @@ export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof c
   readonly minGap: number;
   /** The button of a client. */
   readonly clientSize: StageSize;
-  /** Factor for the size of the dots that show messages. */
   readonly messageScale: number;
 }
 
 /** Least radius of a disc that shows its term. */
 export const MIN_TERM_RADIUS = 18;
 
-/** Number of cells of a log. */
 export const LOG_CELLS = 10;
 
 /** Least width of a log cell that shows a number. */

@@ -7,7 +7,6 @@ export type LaneName = (typeof LANES)[number];
 
 export type LanesByClusterKind = Readonly<Record<ClusterKind, readonly LaneName[]>>;
 
-/** The lanes of the timeline that are shown at first, for each cluster type. */
 export const DEFAULT_LANES: LanesByClusterKind = {
   led: ["lag", "queue"],
   leaderless: ["queue", "kept"],
@@ -64,7 +63,6 @@ const THIN_LANE_HEIGHT = 18;
 const VALUE_WIDTH = 68;
 const LABEL_HEIGHT = 14;
 
-/** Whether an axis of this size has space for the lanes that the user chooses. */
 export function fitsChosenLanes(size: AxisSize): boolean {
   return size === "full" || size === "stacked";
 }

@@ -25,7 +25,6 @@ import { formatItem, getWrittenName, type ItemNameContext } from "../itemNames.t
 import { describeLeaderlessSettings } from "../leaderless/leaderlessSettingsText.ts";
 import { describeOverloadCommand } from "../overload/overloadSettingsText.ts";
 
-/** The context needed to describe an event. */
 export interface NarrationContext extends ItemNameContext, FaultContext {
   readonly isSharded?: boolean;
   /** True in any sharded run, even if the event belongs to one shard. */

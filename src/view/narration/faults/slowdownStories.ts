@@ -57,7 +57,6 @@ function narrateSlowLinks({ facts }: StoryContext, links: readonly Link[]): Stor
   return { sentence, reason: "Messages take longer on a slow link." };
 }
 
-/** True if a write can reach its quorum without the replicas that satisfy `isExcluded`. */
 export function canWriteWithout(
   health: ClusterHealth,
   leader: ReplicaSummary | undefined,

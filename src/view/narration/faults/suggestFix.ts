@@ -21,7 +21,6 @@ import type { StoryButton, StorySuggestion } from "../storyTypes.ts";
 
 interface Remedy {
   readonly step: StoryButton;
-  /** The cluster's state after this action. */
   readonly stateAfter: ClusterHealthInputs;
 }
 

@@ -44,7 +44,6 @@ const VIOLATION_TEXT: Readonly<Record<VerdictName, string>> = {
   Convergence: "Replicas did not converge",
 };
 
-/** Returns the statement of a guarantee and the text for its violation. */
 export function describeGuarantee(name: VerdictName): { readonly guarantee: string; readonly violation: string } {
   return { guarantee: GUARANTEE_DESCRIPTIONS[name], violation: VIOLATION_TEXT[name] };
 }

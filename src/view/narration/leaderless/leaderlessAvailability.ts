@@ -22,7 +22,6 @@ interface Coordinator {
   readonly canWrite: boolean;
 }
 
-/** Whether one client can currently write. */
 export interface ClientAvailability {
   readonly clientId: ClientId;
   /** The best coordinator that the client can reach, if any. */

@@ -17,7 +17,6 @@ function describeRetries({ retries = 0, retryBackoff = ZERO, retryBudget }: Retr
   return `${retries} ${retries === 1 ? "retry" : "retries"}${backoff}${budget}`;
 }
 
-/** The name of the setting and its new value. */
 export function describeOverloadSetting(command: OverloadCommand): {
   readonly settingName: string;
   readonly value: string;

@@ -97,7 +97,6 @@ export function narrateMissedOwnWrite({ facts, config, history, run }: StoryCont
 
 type MissedWriteExplainer = (missedWrite: MissedWrite, config: ClusterConfig) => Omit<Story, "sentence">;
 
-/** Explains, for each kind of cluster, why a client missed its own write. */
 const MISSED_WRITE_EXPLAINERS: Readonly<Record<ClusterKind, MissedWriteExplainer>> = {
   led: ({ answeredBy, wasReplicaBehind, isUnsearchable }, { readPolicy, stalenessBound }) => {
     const reason = isUnsearchable

@@ -36,7 +36,6 @@ import { formatClientName, formatReplicaCount, formatWriteCount } from "../story
 import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { nameEarlierLossModes } from "../writes/modeResultText.ts";
 
-/** What the preview shows. */
 export interface PreviewContext {
   readonly clientId: ClientId;
   /** The replica that answered, if any. */

@@ -35,7 +35,6 @@ export interface RebalancePlan {
   readonly replacements: readonly ReplacementReplica[];
   /** The shard settings afterwards, including the new machine's zone. */
   readonly config: ShardsConfig;
-  /** The total number of replicas in the cluster. */
   readonly totalReplicas: number;
   /** How many replicas would move under each placement strategy. The value is an average for strategies not in use. */
   readonly movesByStrategy: Readonly<Record<Placement, number>>;

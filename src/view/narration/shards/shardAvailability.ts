@@ -77,7 +77,6 @@ export function isShardWritable(health: ClusterHealth): boolean {
   return findWritableReplicas(health, "now").length > 0;
 }
 
-/** True if the shard can elect a leader that would be able to complete writes. */
 export function canElectWritableLeader(health: ClusterHealth): boolean {
   return findWritableReplicas(health, "next").length > 0;
 }
@@ -183,7 +182,6 @@ export function createShardedStoryContext(
  */
 export type ShardImpact = "same" | "elects" | "appoints" | "adapts" | "pauses" | "stuck" | "silent";
 
-/** Applies `change` to every replica on the machines `ids`. */
 export function mapReplicasOnMachines(
   sharded: ShardedClusterFrame,
   ids: readonly MachineId[],

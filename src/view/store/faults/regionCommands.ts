@@ -32,7 +32,6 @@ interface ControllerMachine {
   readonly target: { readonly member?: number };
 }
 
-/** The controller's own machines in a region. */
 export function listControllerMachines(
   { controller, config }: RegionState,
   { name }: Region,

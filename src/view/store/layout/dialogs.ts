@@ -17,7 +17,6 @@ export interface RunProposal {
   readonly scenario?: LoadedScenario | undefined;
 }
 
-/** A request to open a vector file as a dataset. */
 export interface VectorImportRequest {
   /** A loaded dataset whose texts are to be embedded with the model. */
   readonly textsOf?: ImportedDataset;

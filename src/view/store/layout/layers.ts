@@ -53,7 +53,6 @@ export function raiseLayer({ layers }: PageState, layer: Layer): readonly Layer[
   return [...new Set([layer, ...layers])];
 }
 
-/** True if the view that is shown needs the side panel's place. */
 export function viewHidesSidePanel({ view, viewport }: PageState): boolean {
   return isStacked(viewport) && getViewName(view) === "spacetime";
 }

@@ -50,7 +50,6 @@ export const layoutActions = {
   closePanel,
   /** In a single column, the side panel would hide the goal. */
   advancePuzzle: (state): StateChange => (isStacked(state.viewport) ? CLOSED_PANEL : state),
-  /** Opens the settings of the link for the direction from `from` to `to`. */
   openLinkSettings: (state, from: Address, to: Address): StateChange => ({
     ...openPanel(state, "settings"),
     selection: { kind: "link", from, to },

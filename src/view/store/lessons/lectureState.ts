@@ -92,7 +92,6 @@ export interface ClassSessionState {
   readonly customers?: ClassCustomers | undefined;
 }
 
-/** The class's responses to one exercise. */
 export interface ExerciseResponses {
   /** Each phone's chosen action index (or null) and the step at which it was pressed, keyed by the phone's tag. */
   readonly presses: Readonly<Record<string, { readonly action: number | null; readonly step: number }>>;

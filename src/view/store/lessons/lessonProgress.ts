@@ -38,7 +38,6 @@ export type LessonPhase = (typeof LESSON_PHASES)[number];
 export interface LessonProgress {
   readonly lesson: GuidedLesson;
   readonly plan: readonly PlannedScene[];
-  /** The index of the current scene. */
   readonly sceneIndex: number;
   readonly step: LessonPhase;
   /** The guess for each scene, or the curve drawn so far. Undefined before a guess, and after watching without one. */
@@ -52,7 +51,6 @@ interface OpenLesson {
   readonly lessonProgress: LessonProgress | undefined;
 }
 
-/** Returns the progress of the open lesson, if there is one. */
 export function selectLessonProgress({ scenario, lessonProgress }: OpenLesson): LessonProgress | undefined {
   return lessonProgress !== undefined && lessonProgress.lesson === scenario?.lesson ? lessonProgress : undefined;
 }
@@ -215,7 +213,6 @@ export function isPlayingToStop({ step }: LessonProgress): boolean {
   return step === "coming" || step === "watching";
 }
 
-/** The progress after the run has reached its stop. */
 export function arriveAtStop(progress: LessonProgress): LessonProgress {
   if (progress.step === "watching") return { ...progress, step: "answered" };
   if (progress.step !== "coming") return progress;

@@ -38,7 +38,6 @@ export interface LessonState {
   readonly loadingScenario: LoadedScenario | undefined;
   /** The progress of the most recently started lesson. Valid only while that lesson is open. */
   readonly lessonProgress: LessonProgress | undefined;
-  /** The active what-if controls. */
   readonly whatIf: WhatIfState | undefined;
   /** True while a lesson's text waits for its view's code or data to load. */
   readonly isAwaitingView: boolean;

@@ -14,7 +14,6 @@ export interface Notice {
 /** Real time in milliseconds after which a notice disappears. */
 export const NOTICE_DURATION_MS = 8_000;
 
-/** The story text that is currently on screen. */
 export interface ShownStory {
   readonly sentence: string;
   readonly reason: string;

@@ -3,7 +3,6 @@
 import type { Lecture } from "../lessons/lectureState.ts";
 
 export interface PresentingState {
-  /** True while the page is presented to a class. */
   readonly isPresenting: boolean;
   /** The lecture's state. It outlives `isPresenting`, so that leaving presenter mode by accident does not lose votes. */
   readonly lecture: Lecture | undefined;

@@ -7,7 +7,6 @@ import type { RequestId } from "../../../model/protocol/replication/log.ts";
 import type { MergedItems } from "../../../model/protocol/shards/shardSearch.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 
-/** A search that a client sent at time `at`. */
 export interface SentSearchState {
   readonly clientId: ClientId;
   readonly at: Micros;

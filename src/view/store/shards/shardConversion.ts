@@ -36,7 +36,6 @@ export function selectReplayableCommands({ commands }: RunInputs, at: Micros): r
   );
 }
 
-/** The reason why a sharded cluster lacks one of the features, if it does. */
 function findReasonAgainstShards(
   { cluster }: RunConfig,
   features: readonly (Feature | undefined)[],

@@ -22,7 +22,6 @@ export type MachineSummary = ShardedClusterFrame["machines"][number] & {
   readonly ledShards: readonly number[];
 };
 
-/** Lists the machines with the shards that each one hosts and leads. */
 export function summarizeMachines({ machines, shards }: ShardedClusterFrame): readonly MachineSummary[] {
   return machines.map((machine) => {
     const hosted = shards.flatMap(({ replicas, leader }, shard) => {

@@ -17,5 +17,4 @@ export interface Branch extends BranchName {
   readonly at: Micros;
 }
 
-/** The branch with which every run starts. */
 export const FIRST_BRANCH: BranchName = { id: 1, name: "First run" };

@@ -24,7 +24,6 @@ export interface UndoableChange {
   readonly end: Micros;
   /** Name of the change, which becomes the name of its branch. */
   readonly name: string;
-  /** True when the change ended the script; otherwise the script continues. */
   readonly endsScript?: boolean;
   /** Playback speed before the change, if the change sets another one. Undo restores it. */
   readonly rate?: number | undefined;

@@ -22,7 +22,6 @@ import "../views/cluster/storyPanel/steps.css";
 import "./firstPicture.css";
 
 interface StartupScreen {
-  /** Shows a message that the rest of the page could not be loaded. */
   readonly showLoadFailure: () => void;
   /** Stops drawing. The caller then replaces the elements. */
   readonly end: () => void;

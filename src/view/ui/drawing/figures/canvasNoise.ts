@@ -9,7 +9,6 @@ const CANVAS_SIDE_PX = 16;
 const NOISE_MESSAGE =
   "This browser scrambles canvas images to prevent fingerprinting. Allow this page to read canvas data, or take a screenshot.";
 
-/** The colour of `pixel` in the sample. */
 function colourAt(pixel: number): readonly [number, number, number, number] {
   return [(pixel * 7) % 256, (pixel * 13 + 40) % 256, (pixel * 29 + 90) % 256, 255];
 }

@@ -67,7 +67,6 @@ export class CanvasSurface {
     return this.#conditions.palette;
   }
 
-  /** Whether the user prefers reduced motion. */
   get reducesMotion(): boolean {
     return this.#conditions.reducesMotion;
   }

@@ -68,7 +68,6 @@ export function createControllerFigure(drawing: Element, labels: Element, nodes:
   const drawBadges = createMemberBadges(parent);
   let placedLayout: StageLayout | undefined;
 
-  /** The controller's part of the layout's input. */
   const buildInput = (
     frame: Frame,
     size: StageSize,

@@ -6,7 +6,6 @@
 /** An `ItemStatus`, or `taken` if the newest version has not reached its write quorum yet. */
 export type ItemCellState = "everywhere" | "taken" | "newest" | "conflict" | "outdated" | "missing";
 
-/** The content of a cell. */
 export interface ItemCell {
   readonly state: ItemCellState;
   /** Hue of the replica that coordinated the newest version. */

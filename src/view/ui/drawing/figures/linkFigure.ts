@@ -30,7 +30,6 @@ import {
 } from "./domUpdates.ts";
 import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
 
-/** The displayed state of a link. */
 interface LinkView {
   readonly state: LinkState;
   /** Draws the link solid even if it is slow. */
@@ -197,7 +196,6 @@ function offsetPath(path: LinkPath, offset: number): LinkPath {
   };
 }
 
-/** A path as SVG path data. */
 function pathData({ a, b, controlPoint }: LinkPath): string {
   const middle = controlPoint === undefined ? "L" : `Q${round1(controlPoint.x)} ${round1(controlPoint.y)} `;
   return `M${round1(a.x)} ${round1(a.y)}${middle}${round1(b.x)} ${round1(b.y)}`;

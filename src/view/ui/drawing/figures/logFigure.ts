@@ -14,7 +14,6 @@ import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stage/stageSiz
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { TermHues } from "./termHues.ts";
 
-/** The log of one replica, as it is drawn. */
 export interface LogFigureView {
   readonly cells: readonly LogCell[];
   /** The log index of each cell. */

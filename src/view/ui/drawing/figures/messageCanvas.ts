@@ -52,7 +52,6 @@ interface PlacedMessage extends ColouredMessage {
 
 /** How much longer a burst stays visible with reduced motion. */
 const STATIC_BURST_FACTOR = 4;
-/** The animation progress at which a static burst is drawn. */
 const STATIC_BURST_PROGRESS = 0.55;
 const MAX_BURSTS = 200;
 const RING_RADIUS = 17;

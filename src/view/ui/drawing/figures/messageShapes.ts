@@ -108,7 +108,6 @@ export function entryParts(entries: number): readonly ShapePart[] {
   }));
 }
 
-/** Limit of log entries that a message shows as squares. */
 export const MAX_ENTRY_SQUARES = ENTRY.maxShown;
 
 /** A message that carries more writes than this is labelled with their count. */
@@ -117,7 +116,6 @@ export function countLabelThreshold(shape: MessageShape): number {
   return shape === "repair" || shape === "letter" ? 1 : Number.POSITIVE_INFINITY;
 }
 
-/** The shape of every kind of message. */
 export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
   voteRequest: defineGlyph("vote request", 9.5, { paper: DIAMOND }),
   voteGranted: defineGlyph("vote", 9.5, { solid: DIAMOND }),

@@ -39,7 +39,6 @@ export function messageRadius(flight: MessageFrame, scale: number): number {
   return (flight.shape === "entries" ? entriesHalfWidth(flight.entries) : MESSAGE_GLYPHS[flight.shape].radius) * scale;
 }
 
-/** A message with its colour number. */
 export interface ColouredMessage {
   readonly flight: MessageFrame;
   readonly hue: number;

@@ -20,7 +20,6 @@ interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
   readonly missingCount: number;
   /** Lost writes that only this replica had stored. */
   readonly lostCount: number;
-  /** Whether the card has a separate line for lost writes. */
   readonly hasLossLine: boolean;
   /** Below a followed item's label, "had this" would seem to mean that version. */
   readonly hasCopyLabel?: boolean;

@@ -35,7 +35,6 @@ export class ReplicaFigures {
     this.#peers = new FigureSet(idOf, ({ replicaId }) => this.#requireLeaderless().createFigure(parent, replicaId));
   }
 
-  /** Draws every replica of a frame at its position in the layout. */
   draw(frame: Frame, layout: StageLayout, uiStateOf: UiStateOf, withheld: Withheld): void {
     const hasPeers = frame.recentWrites !== undefined;
     // The indicators of the previous layout may have to be hidden.

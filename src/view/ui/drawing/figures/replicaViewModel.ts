@@ -47,7 +47,6 @@ export interface ReplicaViewModel {
   /** The text about these writes under the log; empty without any. */
   readonly lossText: string;
   readonly isLossPending: boolean;
-  /** The number of votes that a candidate has, and the number that it needs. */
   readonly votes: { readonly held: number; readonly needed: number } | undefined;
   /** The voters that respond to this leader. Empty until the first membership change. */
   readonly voterTallies: readonly QuorumTally[];
@@ -186,7 +185,6 @@ export function buildReplicaViewModel(
   return { ...model, accessibleName: accessibleName(model, replica, cluster) };
 }
 
-/** The shape of a replica's disc for its role. */
 export function shapeOfRole({ alive, status }: Pick<ReplicaFrame, "alive" | "status">): GlyphShape {
   if (!alive) return "dead";
   if (status.role === "preCandidate") return "candidate";

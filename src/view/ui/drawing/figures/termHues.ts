@@ -1,13 +1,11 @@
 /** Assigns each Raft term a hue, an index into the colours of tokens.css: 1 to 6, 7 for grey, or 0 for neutral. */
 import type { Frame, Leadership } from "../../../../model/protocol/frame.ts";
 
-/** Number of colours in the cycle. */
 export const HUE_COUNT = 6;
 
 /** Used for a term while another visible term has its colour. */
 export const GREY_HUE = HUE_COUNT + 1;
 
-/** Maps a term to its hue. */
 export type TermHues = (term: number) => number;
 
 /** Cycles through 1 to 6. Term 0, which never has a leader, is neutral. */

@@ -18,7 +18,6 @@ import { shownName } from "../../../names/shownNames.ts";
 import { formatPercent } from "../../../store/format.ts";
 import type { LaneSeries, ReplicaSummary } from "../../../store/runState.ts";
 
-/** A value, and the replica to which it belongs. */
 interface ReplicaValue {
   readonly replicaId: ReplicaId;
   readonly value: number;

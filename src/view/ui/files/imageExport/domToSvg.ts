@@ -20,7 +20,6 @@ interface Layer {
 }
 
 interface Conversion {
-  /** A selector for the elements to leave out. */
   readonly omittedSelector: string;
   readonly clips: SVGElement[];
   readonly boxes: PaintedBoxes;

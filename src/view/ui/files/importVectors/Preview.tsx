@@ -39,7 +39,6 @@ interface FileSummaryProps {
   readonly dimension: number;
   /** Undefined for texts. */
   readonly norms: Float64Array | undefined;
-  /** True if the run can be searched by text. */
   readonly isSearchableByText: boolean;
   readonly replicas: number;
   readonly index: SearchIndexConfig | undefined;

@@ -47,7 +47,6 @@ export interface FileImport {
   readonly setUsesModel: (usesModel: boolean) => void;
   readonly openFile: (file: File) => void;
   readonly openAddress: (address: string) => void;
-  /** Reads the same file again with other choices. */
   readonly rereadFile: (choices: DataFileOptions) => void;
   readonly recognize: (table: LoadedTable) => void;
   readonly embed: (file: TextFile, embedder: EmbedderName, onDone: (embeddedFile: EmbeddedFile) => void) => void;

@@ -10,7 +10,6 @@ import type { AppServices } from "../../shared/hooks/appContext.ts";
 export const UNLOAD_DELAY_MS = 5_000;
 
 interface VectorsInUse {
-  /** Datasets for runs that are being opened. */
   readonly openingDatasets: Set<DatasetName>;
   readonly scheduleUnload: () => void;
 }

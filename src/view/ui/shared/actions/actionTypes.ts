@@ -100,7 +100,6 @@ export interface ActionRecord {
   readonly blockedReason?: (state: ViewState) => string | undefined;
   /** Whether the list of shortcuts shows the key now. Defaults to true. */
   readonly isKeyListed?: (state: ViewState) => boolean;
-  /** True if the action leaves a what-if preview open. */
   readonly keepsPreview?: boolean;
   /**
    * True if the action leaves Compare and the drill open, or the one view that it leaves open. Any other action closes

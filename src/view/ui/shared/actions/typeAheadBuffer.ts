@@ -10,7 +10,6 @@ export interface BufferedTyping {
 /** Undefined while nothing is being buffered. */
 let buffer: BufferedTyping | undefined;
 
-/** Starts buffering with `text` as the initial content. */
 export function startTypeAhead(text = ""): void {
   buffer ??= { text, isSubmitted: false };
 }

@@ -6,9 +6,7 @@ const MAX_DELAY_MS = 30_000;
 interface RetryOptions {
   /** Called after each failed attempt, so that the page can show it. */
   readonly onMissing?: (error: unknown) => void;
-  /** Returns true while the result is still needed. */
   readonly isStillNeeded?: () => boolean;
-  /** The maximum number of attempts. */
   readonly maxAttempts?: number;
 }
 

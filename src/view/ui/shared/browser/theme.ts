@@ -5,7 +5,6 @@ import type { AppliedTheme, ThemeChoice } from "../../../store/preferences/prefe
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 
-/** Resolves the "system" choice to light or dark. */
 export function resolveTheme(choice: ThemeChoice, prefersDark: boolean): AppliedTheme {
   if (choice !== "system") return choice;
   return prefersDark ? "dark" : "light";

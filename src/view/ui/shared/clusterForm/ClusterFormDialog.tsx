@@ -36,7 +36,6 @@ interface ClusterFormDialogProps {
   readonly initial: DrillCluster;
   /** The drill takes larger clusters than the stage, and lets the user name them. */
   readonly purpose: Purpose;
-  /** Fields that are already filled in when the form opens. */
   readonly initialTexts?: FieldTexts | undefined;
   /** The reason why shards and machines must stay as they are, if there is one. */
   readonly shardingLock?: string | undefined;

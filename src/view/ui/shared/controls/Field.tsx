@@ -18,7 +18,6 @@ interface FieldProps {
   readonly children: (control: FieldControl) => ReactNode;
 }
 
-/** A validation error in a form. */
 export function FieldError({ id, children }: { readonly id?: string; readonly children: ReactNode }) {
   return (
     <p className="flex small strong text-main whole-row" id={id} role="status">

@@ -37,7 +37,6 @@ interface ActionItemsProps {
   readonly hasKeys?: boolean;
 }
 
-/** Renders one menu item for each action id. */
 export function ActionItems({ ids, hasKeys = true }: ActionItemsProps) {
   return ids.map((id) => <ActionItem key={id} id={id} hasKeys={hasKeys} />);
 }

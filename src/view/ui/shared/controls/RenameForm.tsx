@@ -12,7 +12,6 @@ interface RenameFormProps {
   readonly onDone: (name: string | undefined) => void;
 }
 
-/** An inline form for renaming something. */
 export function RenameForm({ name, label, className, onDone }: RenameFormProps) {
   const [draft, setDraft] = useState(name);
   return (

@@ -8,7 +8,6 @@ interface SwitchFieldProps {
   readonly onChange: (isOn: boolean) => void;
 }
 
-/** A switch with its label, and a note about its effect. */
 export function SwitchField({ label, note, isOn, onChange }: SwitchFieldProps) {
   const noteId = useId();
   return (

@@ -23,7 +23,6 @@ export function useView<T>(selector: (state: ViewState) => T): T {
   return useStore(useServices().store, selector);
 }
 
-/** The function that closes the open dialog. */
 export function useCloseDialog(): () => void {
   return useView((state) => state.closeDialog);
 }

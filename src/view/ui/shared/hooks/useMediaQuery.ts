@@ -1,7 +1,6 @@
 /** Tests a CSS media query in a component. The component renders again when the result changes. */
 import { useSyncExternalStore } from "react";
 
-/** True while the media query matches. */
 export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(
     (onChange) => {

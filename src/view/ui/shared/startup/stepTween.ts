@@ -19,7 +19,6 @@ function isItemStep({ followedItem: previous }: Frame, { followedItem: current }
   );
 }
 
-/** True if a step has led from one frame to the other. */
 export function isStepBetween(previous: Frame, current: Frame): boolean {
   return isItemStep(previous, current) || (current.stepOutcome !== undefined && previous.runHash !== current.runHash);
 }

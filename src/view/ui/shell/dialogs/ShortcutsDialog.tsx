@@ -42,7 +42,6 @@ function buildRows(group: ActionGroup, state: ViewState): readonly KeyRow[] {
   return group === "View" ? [...rows, selectRow(state)] : rows;
 }
 
-/** The list of all keyboard shortcuts. */
 export function ShortcutsDialog() {
   const { store } = useServices();
   const sections = useEqualView((state) => groups.map((group) => ({ group, rows: buildRows(group, state) })));

@@ -35,7 +35,6 @@ export function listControllerParts(controller: Participants["controller"]): rea
   return controller.group === undefined ? [CONTROLLER] : listOwnMembers(controller.group).map(({ address }) => address);
 }
 
-/** The addresses of the replicas, the controller and the clients. */
 export function listParticipantAddresses({ replicas, clients, controller }: Participants): readonly Address[] {
   return [
     ...replicas.map(({ replicaId }) => replicaId),

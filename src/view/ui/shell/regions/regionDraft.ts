@@ -15,13 +15,11 @@ import { fitController } from "../../../store/controller/fitController.ts";
 import { createPatchedRun } from "../../../store/runInputs.ts";
 import { INTRA_REGION_ROUND_TRIP_MS, measuredRoundTripMs } from "./awsRoundTrips.ts";
 
-/** A region with its number of replicas. */
 export interface RegionRow {
   readonly name: string;
   readonly replicas: number;
 }
 
-/** A region layout that is being edited. */
 export interface RegionDraft {
   /** The regions; empty if all replicas are in one place. */
   readonly rows: readonly RegionRow[];

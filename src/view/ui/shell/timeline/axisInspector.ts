@@ -39,7 +39,6 @@ interface AxisInspectorOptions {
 /** Minimum distance between a tooltip's centre and the ends of the axis, in CSS pixels. */
 const LABEL_MARGIN = 150;
 
-/** Lanes with one line for each replica. */
 const PER_REPLICA_LANES = ["lag", "queue", "kept", "recall"] as const;
 
 /** `x` is the tooltip's centre, in CSS pixels. */

@@ -31,7 +31,6 @@ export interface AxisPaintData {
   readonly leaderlessConfig: ClusterConfig | undefined;
   /** The replica whose lines are highlighted; undefined if there is no such replica. */
   readonly highlighted: ReplicaId | undefined;
-  /** Colours and fonts of the page's theme. */
   readonly palette: Palette;
   readonly xOf: (at: number) => number;
 }

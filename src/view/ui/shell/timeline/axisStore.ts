@@ -43,7 +43,6 @@ interface AxisState {
   readonly follow: () => void;
   /** Resets the view for a newly opened run. */
   readonly open: (view: TimeView) => void;
-  /** Returns the visible range. */
   readonly visibleRangeAt: (now: number) => TimeView;
   /** Sets the inspection cursor. Undefined shows the current values. */
   readonly setCursor: (cursor: AxisCursor | undefined) => void;

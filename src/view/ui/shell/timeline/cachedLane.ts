@@ -40,7 +40,6 @@ export function withRowClip(context: LaneContext, { width }: AxisPaintData, row:
   context.restore();
 }
 
-/** Draws the line at the bottom of a lane. */
 export function paintBaseline(context: LaneContext, { width, palette }: AxisPaintData, row: AxisRow): void {
   context.fillStyle = palette.line;
   context.fillRect(0, row.top + row.height - 1, width, 1);

@@ -7,7 +7,6 @@ import { type LineShape, traceLine } from "./traceLine.ts";
 /** Further replicas are only counted. */
 const MAX_NAMES_PER_LABEL = 3;
 
-/** Paints each replica's line, starting at column `first`. */
 export function paintReplicaLines(
   context: LaneContext,
   { palette }: AxisPaintData,

@@ -7,7 +7,6 @@ export function suggestNextStep(query: string): string {
   return findNamedTerms(query).length === 0 ? SEARCH_ADVICE : "See the glossary below.";
 }
 
-/** The glossary terms that match the catalog's search. */
 export function GlossaryMatches({ query }: { readonly query: string }): ReactElement | null {
   const rows = findNamedTerms(query);
   if (rows.length === 0) return null;

@@ -79,7 +79,6 @@ export function MultipleChoiceFields({ question, onAsk }: KindProps<"choose">) {
   );
 }
 
-/** The field for a question whose answer is a replica. */
 export function ReplicaAnswerFields({
   question,
   onAsk,
@@ -97,7 +96,6 @@ export function ReplicaAnswerFields({
 
 const MAX_MAGNITUDE = 1_000_000_000;
 
-/** Fields for a question whose answer is a number on a scale. */
 export function NumericAnswerFields({ question, onAsk }: KindProps<"number">) {
   const { scale, unit, near, tempting } = question;
   const range = (label: string, min = -MAX_MAGNITUDE) => ({ label, unit, min, max: MAX_MAGNITUDE });

@@ -221,7 +221,6 @@ interface LessonEditorDialogProps {
   readonly initialAction?: "addScene" | "takeRun" | undefined;
 }
 
-/** The editor for user-written lessons. */
 export default function LessonEditorDialog({ initialAction }: LessonEditorDialogProps) {
   const services = useServices();
   const { store } = services;

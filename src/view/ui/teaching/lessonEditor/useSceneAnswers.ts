@@ -32,7 +32,6 @@ function buildCacheKey(scenes: readonly Scene[]): string {
   );
 }
 
-/** The answers that the run of a lesson gives to the questions of `scenes`. */
 export function useSceneAnswers({ inputs, until }: LessonDraft, scenes: readonly Scene[]): PlanResult {
   const { planScenes } = useServices();
   const key = buildCacheKey(scenes);

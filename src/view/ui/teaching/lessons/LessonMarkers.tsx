@@ -20,7 +20,6 @@ import "./lesson.css";
 
 const toScaledPx = (length: number) => `calc(${length}px * var(--grow))`;
 
-/** Converts a point on the stage to a CSS position. */
 const toCssPosition = ({ x, y }: Point) => ({ left: toScaledPx(x), top: toScaledPx(y) });
 
 /**

@@ -16,7 +16,6 @@ interface LessonPanelProps {
   readonly children?: ReactNode;
 }
 
-/** True while the element `end` is scrolled out of sight. */
 function useIsOutOfView(end: RefObject<Element | null>): boolean {
   const [isOutOfView, setOutOfView] = useState(false);
   useEffect(() => {

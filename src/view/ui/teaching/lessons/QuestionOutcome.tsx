@@ -23,7 +23,6 @@ interface OutcomeProps {
   readonly guess: Guess | undefined;
 }
 
-/** A row in the list of answers. */
 interface Answer {
   readonly label: string;
   readonly isCorrect: boolean;

@@ -4,7 +4,6 @@ import { CURVE_VIEW_BOX } from "../../../../data/scenarios/lessons/curveViewBox.
 import { curveAt } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import type { SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 
-/** The unit of the curve that `question` asks for. */
 export function curveUnit({ measure }: SceneQuestion): string {
   return measure.of === "queue" ? "entries" : "s";
 }
@@ -48,7 +47,6 @@ function clampToUnit(value: number): number {
   return Math.min(1, Math.max(0, value));
 }
 
-/** The value of a curve at one of its handles. */
 export function getHandleValue(points: readonly number[], handle: number): number {
   return points[handle * POINTS_PER_HANDLE] ?? 0;
 }

@@ -66,7 +66,6 @@ interface SandboxOptions {
   /** The simulated time to start at. Defaults to the current time. */
   readonly at?: Micros | undefined;
   readonly speed: number;
-  /** A suggestion of what to try. */
   readonly suggestion: string;
   readonly actions?: FileActions | undefined;
 }

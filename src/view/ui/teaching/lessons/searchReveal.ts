@@ -21,7 +21,6 @@ import { useWaitForView } from "../../shared/hooks/useViewReady.ts";
 
 const MARK_DELAY_MS = 1_000;
 
-/** The searches in the lesson's run that `client` sends. */
 function listClientSearches({ scenario }: Pick<ViewState, "scenario">, client: ClientId) {
   return (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "search" && command.client === client ? [{ at, command }] : [],

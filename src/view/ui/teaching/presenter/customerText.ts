@@ -12,7 +12,6 @@ function countPhones(audiences: readonly ClientAudience[], view?: ClientAudience
   return audiences.reduce((sum, { phones, sees }) => sum + (view === undefined || sees === view ? phones : 0), 0);
 }
 
-/** A number with the form of the verb that fits it. */
 function formatCountWithVerb(count: number, totalSuffix: string, singular: string, plural: string): string {
   return `${count}${totalSuffix} ${count === 1 ? singular : plural}`;
 }

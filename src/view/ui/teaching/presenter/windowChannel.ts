@@ -103,7 +103,6 @@ export type ClassSessionView = z.infer<typeof classSession>;
 export type LecturePlan = z.infer<typeof plan>;
 export type LectureView = z.infer<typeof lecture>;
 
-/** A message from the projector window. */
 const projectorMessageSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("shows"), lecture }),
   z.object({ kind: z.literal("closed") }),

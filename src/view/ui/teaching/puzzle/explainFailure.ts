@@ -25,7 +25,6 @@ import type { PuzzleAttempt } from "./attempts.ts";
 /** The cluster at the end of an attempt, and the final value of the missed metric. */
 interface FinalState {
   readonly health: ClusterHealth;
-  /** The leader at the start of the puzzle. */
   readonly initialLeader: ReplicaSummary | undefined;
   readonly value: number;
 }

@@ -11,7 +11,6 @@ const PANEL_UPDATE_INTERVAL_MS = 100;
 
 export interface PlayheadOptions {
   readonly span: ComparedSpan;
-  /** Computes each run's frame at the given time. */
   readonly computeFrames: (at: Micros, motion: ComparisonPlayback) => Promise<PerColumn<Frame>>;
   readonly onProblem: (error: unknown) => void;
 }

@@ -20,7 +20,6 @@ export function namedColumns(request: ComparisonRequest, runs: PerColumn<Compare
   return titles.map((title, position) => ({ title, run: runs[position] }));
 }
 
-/** The columns whose runs are already computed. */
 export function completedRuns(columns: readonly NamedColumn[]): readonly NamedRun[] {
   return columns.flatMap(({ title, run }) => (run === undefined ? [] : [{ title, run }]));
 }

@@ -29,7 +29,6 @@ export type ComparisonState =
 
 const INITIAL_STATE: ComparisonState = { kind: "computing", share: 0, results: undefined };
 
-/** A comparison worker and its latest request. */
 interface ComparisonWorker {
   readonly comparison: RunComparison;
   readonly playhead: Playhead;

@@ -32,7 +32,6 @@ export function followSelection(
   return successor === undefined || oldIds.includes(successor) ? undefined : validateSelection(cell, newColumns);
 }
 
-/** The element with the selected cell's details. */
 export const DETAIL_ID = "drill-detail";
 
 /** The id of a cell's button. It is also the name of the cell's run as a download. */

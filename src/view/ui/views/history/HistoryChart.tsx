@@ -30,7 +30,6 @@ interface HistoryChartProps {
   readonly layout: HistoryLayout;
   readonly dots: readonly HistoryDot[];
   readonly steps: readonly SequenceStep[];
-  /** The ids of the operations to outline. */
   readonly outlinedIds: readonly number[];
   /** Without it, the chart shows only the bars. */
   readonly onMove?: (dot: HistoryDot) => void;

@@ -35,7 +35,6 @@ export function LossIcon({ isWarning }: { readonly isWarning: boolean }): ReactN
 
 interface EventLineProps {
   readonly event: ClusterEvent;
-  /** True if the event is after the playhead. */
   readonly isAfterPlayhead: boolean;
   readonly isWarning?: boolean;
   readonly children: ReactNode;
@@ -44,7 +43,6 @@ interface EventLineProps {
 /** Lost writes are red instead. */
 const CLASS_BY_IMPORTANCE = { turn: "text-main strong", step: "muted", routine: "faint" } as const;
 
-/** A row in the list of events: the time of `event`, followed by `children`. */
 export function EventLine({ event, isAfterPlayhead, isWarning, children }: EventLineProps) {
   return (
     <li

@@ -99,7 +99,6 @@ export function ResultSourceCaption({
   );
 }
 
-/** A message in place of the results. */
 export function NoResults({ children }: { readonly children: ReactNode }): ReactNode {
   return <p className="muted border-above pad-y-3">{children}</p>;
 }

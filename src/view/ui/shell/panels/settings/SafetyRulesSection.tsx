@@ -56,7 +56,6 @@ export function summarizeRuleChanges(notes: RuleNotes, rules: Rules): string | u
   return changedRules.length === 0 ? undefined : plural(changedRules.length, "extra rule");
 }
 
-/** A switch for each rule in `notes`. */
 export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
   const services = useServices();
   const isAppointed = useView(selectHasController);

@@ -187,7 +187,6 @@ export function latencySettings(scope: QualityScope, lens: LatencyLens, config: 
   );
 }
 
-/** The setting for the weight of one distribution in a mixture. `partIndex` is its index. */
 export function weightSetting(scope: QualityScope, mixtureLens: LatencyLens, partIndex: number): NumberSetting {
   return toNumberSetting(scope, {
     label: "Weight",

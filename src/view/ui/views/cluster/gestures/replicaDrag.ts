@@ -43,7 +43,6 @@ interface DragStart {
   readonly replicaId: ReplicaId;
   readonly pointerStart: Point;
   readonly from: Point;
-  /** The middle of the other replicas. */
   readonly othersCentre: Point;
   readonly stepLength: number;
 }

@@ -51,7 +51,6 @@ function Icon({
   );
 }
 
-/** The icon for a legend entry specific to leaderless clusters. */
 function leaderlessIcon(mark: LeaderlessMark, hue: number): ReactNode {
   const cell = MARK_CELLS[mark];
   if (cell !== undefined) {
@@ -75,7 +74,6 @@ function leaderlessIcon(mark: LeaderlessMark, hue: number): ReactNode {
   );
 }
 
-/** A cell of a log. */
 function logCell(state: "committed" | "appended" | "covered" | "elsewhere", strikePath = ""): ReactNode {
   return (
     <g className="stage-cell" data-state={state}>

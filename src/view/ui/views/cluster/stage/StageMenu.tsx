@@ -109,7 +109,6 @@ interface EntryListProps extends Omit<StageMenuProps, "target"> {
   readonly viaKeyboard: boolean;
 }
 
-/** A list of menu entries in groups. */
 export function MenuEntryList({
   name,
   description,

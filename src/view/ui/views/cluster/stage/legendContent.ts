@@ -60,7 +60,6 @@ interface LegendShape {
   readonly hue: number;
 }
 
-/** The content of the legend. */
 export interface LegendContent {
   readonly shapes: readonly LegendShape[];
   readonly marks: readonly LegendMark[];

@@ -47,7 +47,6 @@ export function panelEntries(...entries: MenuGroup): MenuGroup {
   return isEmbedded() ? [] : entries;
 }
 
-/** Commands that cut or restore both directions of a link. */
 export function twoWayLinkCommands(kind: "cut" | "restore", from: Address, to: Address): readonly Command[] {
   return [
     { kind, from, to },

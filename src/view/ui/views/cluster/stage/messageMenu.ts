@@ -19,13 +19,11 @@ import { createCommandAction, type MenuEntry, type MenuGroup } from "./menuEntry
 
 export type MessageAction = Extract<Command, { kind: "message" }>["action"];
 
-/** Offered durations for delaying a message. */
 export const MESSAGE_DELAYS: readonly Micros[] = [millis(20), millis(100), seconds(1)];
 
 /** How long to wait for a message on the link before giving up with a notification. */
 const MAX_WAIT_FRAMES = 120;
 
-/** Limit of messages in the list of a link. */
 const MAX_LISTED_MESSAGES = 12;
 
 /** Entries that drop, delay or duplicate a message. `perform` returns the function that executes an action. */

@@ -129,7 +129,6 @@ type NonProcessCommand =
   | ("restart" | "isolate" | "distance" | "disk" | "corrupt" | "wipe" | "clock")
   | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster");
 
-/** Entries that cause or end faults of a replica's process. */
 function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusal }: ClusterKindText): MenuGroup {
   const { paused, refusesWrites } = conditions;
   const entries: Record<Exclude<ReplicaCommand["kind"], NonProcessCommand>, MenuEntry | false> = {
@@ -145,7 +144,6 @@ function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refu
   return Object.values(entries).filter((entry) => entry !== false);
 }
 
-/** Entries that pause a machine for different durations. */
 export function pauseEntries(replicaId: ReplicaId): readonly MenuEntry[] {
   const timedEntry = (id: string, name: string, lasts: Micros) =>
     commandMenuEntry(id, name, { kind: "pause", replicaId, lasts });

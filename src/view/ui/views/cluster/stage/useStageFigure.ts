@@ -89,7 +89,6 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   return { refs: { viewport, container, surface, canvas }, layout, tooQuick, getLinkLabels };
 }
 
-/** Controls the stage while it is on the page. */
 class StageController {
   readonly #services: AppServices;
   readonly #elements: StageElements;
