@@ -24,7 +24,7 @@ interface DispatchOptions {
 
 /**
  * Sends a command and returns the outcome without showing an error. Use `dispatchCommand` to show errors.
- * - `more`: further commands in the same undo step.
+ * - `extraCommands`: further commands in the same undo step.
  * - `notice`: text for the start of the notification.
  * - `rate`: the playback rate to restore on undo.
  * - `name`: the name of the undo step and of a new branch, instead of the first command's name.

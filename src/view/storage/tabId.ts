@@ -8,7 +8,7 @@ import { readEntryField, writeEntry } from "./historyEntry.ts";
 
 export const TAB_ID_KEY = "replicascope-tab";
 
-/** The part of the browser's lock manager that a tab needs. `hold` gets null at once when another tab has the lock. */
+/** What a tab needs of the browser's lock manager. `holdLock` gets null at once if another tab has the lock. */
 interface TabLocks {
   readonly request: (
     name: string,

@@ -1,4 +1,4 @@
-/** Lists the candidate stage layouts. Each has a score (`worth`) that drops with every compromise it makes. */
+/** Lists the candidate stage layouts. Each has a score that drops with every compromise it makes. */
 
 import { CLIENT_COLUMNS_THRESHOLD } from "./clientColumns.ts";
 import type { StageArrangement } from "./labelPlacement.ts";

@@ -40,7 +40,7 @@ export function findRankInAnswer(answer: readonly FoundItem[], id: string): numb
   return index === -1 ? undefined : index + 1;
 }
 
-/** The index in `texts`, from 0, of the text that `found` shows; undefined for another item or version. */
+/** The index in `texts`, from 0, of the text that a found item shows; undefined for another item or version. */
 export function findConflictTextIndex(
   { texts }: Pick<ItemConflict, "texts">,
   { version }: Pick<FoundItem, "version">,

@@ -199,7 +199,7 @@ function separateLeader(members: Participants, leader: ReplicaId | undefined, si
   const { clients } = members;
   const voters = filterVoters(members.replicas).map(({ replicaId }) => replicaId);
   const leaderIndex = leader === undefined ? 0 : voters.indexOf(leader);
-  // Neighbours on the stage's ring, which one wall can separate from the rest.
+  // Neighbours on the stage's ring, which one partition line can separate from the rest.
   const arcs = Array.from({ length: size }, (_, offset) =>
     voters.filter((_, slot) => (slot - leaderIndex + offset + voters.length) % voters.length < size),
   );

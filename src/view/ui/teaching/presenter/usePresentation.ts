@@ -175,7 +175,7 @@ export function usePresentation(): LectureView | undefined {
   const { store } = services;
   const isBegun = useView(({ lecture }) => lecture !== undefined);
   const isLoading = useView(isLessonLoading);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: its clock restarts with each chapter
+  // biome-ignore lint/correctness/useExhaustiveDependencies: its clock restarts with each lesson
   useEffect(() => {
     const state = store.getState();
     const clocks = startLectureClocks(state, Date.now());

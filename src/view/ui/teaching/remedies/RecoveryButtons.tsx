@@ -1,4 +1,4 @@
-/** Ends an outage or applies a cure in a lesson's sandbox, where the load diagram hides the replicas' menus. */
+/** Ends an outage or applies a remedy in a lesson's sandbox, where the load diagram hides the replicas' menus. */
 
 import { FaultButton, isStopped, useVoters } from "./FaultButton.tsx";
 import { RemedyButtons } from "./RemedyButtons.tsx";

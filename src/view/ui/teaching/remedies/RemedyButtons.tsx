@@ -1,4 +1,4 @@
-/** A toggle for each cure. They look alike, so that none gives away the answer. */
+/** A toggle for each remedy. They look alike, so that none gives away the answer. */
 import { Square, SquareCheck } from "lucide-react";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";

@@ -19,7 +19,7 @@ export interface ConflictResultRow {
   readonly isAccidental: boolean;
 }
 
-/** The rows to show for a search that uses `conflict.texts[at]` as its query. */
+/** The rows to show for a search that uses `conflict.texts[textIndex]` as its query. */
 export function selectResultRows(
   conflict: ItemConflict,
   outcome: RuleOutcome,

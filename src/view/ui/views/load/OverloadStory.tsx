@@ -1,4 +1,4 @@
-/** The story beside the load diagram: kill a replica, restart it, and try the cures. */
+/** The story beside the load diagram: kill a replica, restart it, and try the remedies. */
 import type { LoadHistory } from "../../../../model/protocol/overload/overload.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { restartUnderHeavyLoad } from "../../../controllers/overload/heavyLoad.ts";

@@ -44,7 +44,7 @@ export function measureTextWidth(context: MapPaintContext, text: string, type: T
   return context.canvas.measureText(text).width;
 }
 
-/** Draws a text with a light outline, so that it is readable over points. `at` is the left end of its baseline. */
+/** Draws a text with a light outline, so that it is readable over points. Its baseline starts at `x`, `y`. */
 export function paintText(context: MapPaintContext, text: string, { x, y }: Point, type: TextStyle): void {
   const { canvas, colours, uiScale } = context;
   applyTextStyle(context, type);
