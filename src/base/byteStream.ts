@@ -9,7 +9,6 @@ const floatBytes = new DataView(new ArrayBuffer(8));
 /** Number of bytes that `String.fromCharCode` gets at once; engines limit the number of arguments of a call. */
 const BYTES_PER_CALL = 8_192;
 
-/** Number of bytes that {@link ByteWriter.varint} writes for `value`. */
 export function varintLength(value: number): number {
   let length = 1;
   for (let remaining = value; remaining >= 128; remaining = Math.floor(remaining / 128)) length += 1;

@@ -4,7 +4,6 @@
  */
 import type { Micros } from "./units.ts";
 
-/** A measurement or event with its time. */
 export interface Timed {
   readonly at: Micros;
 }
@@ -19,7 +18,6 @@ interface TimedLag extends Timed {
   readonly hintCounts?: readonly number[] | undefined;
 }
 
-/** One finished write of a client. */
 export interface FinishedWrite extends Timed {
   readonly latency: Micros;
   readonly outcome: "acknowledged" | "unknown" | "failed";

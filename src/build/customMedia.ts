@@ -2,7 +2,6 @@
 
 import type { Plugin } from "vite";
 
-/** Media queries by their names. */
 type CustomMedia = Readonly<Record<string, string>>;
 
 /** Replaces breakpoint names with their queries. A name can expand to a list, so it must stand alone between commas. */

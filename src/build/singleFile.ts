@@ -86,7 +86,6 @@ const singleHtmlPlugin = (workerPlugins: Plugin[]): Plugin => ({
   },
 });
 
-/** The Vite plugins that build the page as one HTML file. */
 export function singleFilePlugins(matches: RequiredMatches): Plugin[] {
   const sharedPlugins = [inlineWorkersPlugin, replaceModulesPlugin(matches, REPLACEMENTS)];
   return [...sharedPlugins, singleHtmlPlugin(sharedPlugins)];

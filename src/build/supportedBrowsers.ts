@@ -31,7 +31,6 @@ export const SUPPORTED_BROWSERS = {
   },
 } as const satisfies Record<string, BrowserSupport>;
 
-/** The browsers in the format of Vite's `build.target`. */
 export function listBuildTargets({ versions }: BrowserSupport): string[] {
   const targets = Object.entries(versions).map(([browser, version]) => `${browser}${version}`);
   return versions.safari === undefined ? targets : [...targets, `ios${versions.safari}`];

@@ -25,7 +25,6 @@ function formatPlain(results: readonly Result[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** A table for an experiment that has no layout of its own. */
 function buildDefaultTable(results: readonly Result[]): ResultTable {
   const names = [...new Set(results.flatMap(({ summary }) => Object.keys(summary)))];
   const rows = names.map((name) => [

@@ -56,7 +56,6 @@ function formatQuorum(voters: number, required: number, available: number): stri
   return `${voters} ${voters === 1 ? "voter" : "voters"}, ${required} needed, ${available} reachable`;
 }
 
-/** Describes the membership change made by one action's requests. */
 function describeChange(requests: readonly OperatorRequest[]): string {
   const [joiningNames, leavingNames] = [joiningReplicas(requests).map(nameOf), leavingReplicas(requests).map(nameOf)];
   if (leavingNames.length === 0) return `The addition of ${formatList(joiningNames)}`;

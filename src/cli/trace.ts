@@ -20,7 +20,6 @@ function flightFields(flight: InFlightMessage): object {
   return { flight: id, from: nameOf(from), to: nameOf(to), sentAt, deliverAt, message: summarizeMessage(message) };
 }
 
-/** An observer that writes every event of a run to `sink`. */
 export function createTraceObserver(sink: LineSink): Observer {
   let sequence = 0;
   const write = (at: Micros, kind: string, fields: object) => {

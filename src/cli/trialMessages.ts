@@ -24,7 +24,6 @@ export type Job =
   | { readonly kind: "experiment"; readonly batch: TrialBatch }
   | { readonly kind: "drill"; readonly task: TrialTask };
 
-/** The result of each kind of job. */
 export interface JobResults {
   readonly experiment: readonly Trial[];
   readonly drill: TrialResult;

@@ -172,7 +172,6 @@ export interface TrialRunner {
   run(task: TrialTask, signal?: AbortSignal): Promise<TrialResult>;
 }
 
-/** Workers that run trials. */
 export interface TrialPool extends TrialRunner {
   /** Ends the workers at once, and rejects all unfinished trials. */
   close(): void;
@@ -204,7 +203,6 @@ export interface CellSearches {
 
 /** The runs of one cell so far, summarised. */
 export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> {
-  /** The number of seeds that the ranges cover. */
   readonly seeds: number;
   /** The initial items that no replica has any more. */
   readonly lostItems: Range;
@@ -288,5 +286,4 @@ export type LossSearch = {
   | { readonly status: "found"; readonly trial: SequenceTrial }
 );
 
-/** Starts workers for the page's drill. */
 export type OpenTrialPool = () => TrialPool;

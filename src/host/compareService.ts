@@ -21,7 +21,6 @@ const SLICE_MS = 60;
 
 /** The message that starts the worker. Its port is transferred. */
 export interface CompareStart {
-  /** The port on which to expose {@link CompareApi}. */
   readonly service: MessagePort;
   readonly request: ComparisonRequest;
   /** Imported vectors that the runs need. */

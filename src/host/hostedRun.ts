@@ -259,7 +259,6 @@ export class HostedRun extends ClusterPosition {
     return hashText(this.state.hash);
   }
 
-  /** Runs one of the {@link ReplicaQueries} in whichever thread holds the replica. */
   async query<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
     const replica = this.#localRun?.replicas.get(id);
     return replica === undefined ? await this.#host.query(id, name, ...args) : queryReplica(replica, name, ...args);

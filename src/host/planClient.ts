@@ -51,7 +51,6 @@ export const planInWorker: PlanScenes = (inputs, scenes, endTime, signal) =>
     signal,
   );
 
-/** Plans many runs in one worker. */
 export const planManyInWorker: PlanMany = (dataset, work, signal) =>
   withPlanWorker(
     dataset,
@@ -60,7 +59,6 @@ export const planManyInWorker: PlanMany = (dataset, work, signal) =>
     signal,
   );
 
-/** Simulates all runs of a class exercise in one worker. */
 export const measureExercisesInWorker: MeasureExercises = async (runs, sampling) => {
   const dataset = runs[0]?.config.workload.dataset;
   if (dataset === undefined) return [];
@@ -71,7 +69,6 @@ export const measureExercisesInWorker: MeasureExercises = async (runs, sampling)
   );
 };
 
-/** Judges a run of a puzzle, in a worker. */
 export const judgePuzzleInWorker: JudgePuzzle = (inputs, rules, signal) =>
   withPlanWorker(
     inputs.config.workload.dataset,

@@ -27,7 +27,6 @@ const drill = lazyModule(() => import("../drill/runTrial.ts"));
 
 /** The message that starts the worker. Its port is transferred. */
 export interface PlanStart {
-  /** The port on which to expose {@link PlanApi}. */
   readonly service: MessagePort;
   /** Imported vectors, or undefined for a built-in dataset. */
   readonly table: LoadedTable | undefined;

@@ -57,13 +57,11 @@ export function serveReplica(port: MessagePort): () => void {
   };
 }
 
-/** A port to a replica, and the ID of its worker. */
 export interface WorkerPort {
   readonly worker: number;
   readonly port: MessagePort;
 }
 
-/** A supplier of workers for replicas, each with its port. */
 export interface WorkerProvider {
   /** A ping that resolves once the main thread responds. Worker timeouts prove nothing while it is blocked. */
   runs(): Promise<void>;

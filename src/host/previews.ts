@@ -41,7 +41,6 @@ interface PreviewRequest {
   readonly at: Micros;
   /** The span to record, if the preview is shown as a message diagram. */
   readonly span: ChronicleSpan | undefined;
-  /** The id of the open run. */
   readonly runId: number;
   /** The shard that the frame and the queries describe. */
   readonly shard: number;

@@ -36,7 +36,6 @@ const queryHandlers: {
   path: traceSearchPath,
 };
 
-/** Runs one of the {@link ReplicaQueries} on a replica in this thread. */
 export function queryReplica<Name extends keyof ReplicaQueries>(
   state: AnyReplica,
   name: Name,

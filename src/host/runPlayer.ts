@@ -122,7 +122,6 @@ export class RunPlayer {
     return !this.#isPlaying && this.limit === NEVER;
   }
 
-  /** The state of playback, as a frame reports it. */
   status(): Pick<Frame, "isPlaying" | "playbackRate" | "actualRate" | "failure"> {
     const isPlaying = this.#isMoving();
     const actualRate = isPlaying ? this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO) : 0;

@@ -376,7 +376,6 @@ export class HostedSession implements ControllableSession {
     else await this.#whilePaused((run) => run.step(this.#player.limit));
   }
 
-  /** Pauses the run and calls `work` with it. */
   #whilePaused(work: (run: AnyHostedRun) => Promise<unknown>): Promise<void> {
     this.#endPreview();
     return this.#queue.enqueue(async () => {

@@ -16,7 +16,6 @@ import { loadDatasetCode, WorkerDatasets } from "./workerDatasets.ts";
 export interface SimulationStart {
   /** Connects to the main thread's {@link WorkerProvider}, which creates and terminates workers. */
   readonly supply: MessagePort;
-  /** The port on which to expose {@link SimulationApi}. */
   readonly service: MessagePort;
   /** Replica workers that the main thread has already started. */
   readonly readyPorts: readonly (readonly [ReplicaId, WorkerPort])[];

@@ -19,7 +19,6 @@ export function allowWorkerPreloading(): void {
   resolvePreloading?.();
 }
 
-/** Runs several tasks in one thread. */
 class MultiTaskWorker {
   readonly worker: WatchedWorker;
   readonly #failureHandlers = new Map<number, WorkerFailureHandler>();

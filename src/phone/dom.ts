@@ -4,7 +4,6 @@ import { assertDefined } from "../base/assert.ts";
 
 type Child = Node | string;
 
-/** The element of `phone.html` with this id. */
 export function requireElement(id: string): HTMLElement {
   return assertDefined(document.getElementById(id), id);
 }

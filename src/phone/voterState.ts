@@ -26,7 +26,6 @@ export function createVoterState(lastAnswer: VoterState["lastAnswer"]): VoterSta
   return { connection: "opening", question: undefined, ballot: { first: null, second: null }, lastAnswer };
 }
 
-/** Returns the index of the answer given in the first or second round. */
 export function getBallotAnswer({ first, second }: Ballot, vote: PhoneAnswer["vote"]): number | null {
   return vote === 1 ? first : second;
 }

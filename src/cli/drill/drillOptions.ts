@@ -142,7 +142,6 @@ function parsePresets(text: string | undefined): readonly Preset[] {
   return presets;
 }
 
-/** Reads a flag that lists failures. */
 export function parseFailures(flag: string, text: string | undefined): readonly FailureId[] {
   return (text?.split(/[,\n]/) ?? []).map((word) => {
     const id = FAILURE_IDS.find((candidate) => candidate === word.trim());

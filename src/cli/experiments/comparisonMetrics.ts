@@ -22,7 +22,6 @@ import { collectMetric, maxOrZero, meanOrZero, type Trial } from "./experiment.t
 /** A trial stores a risk as its index in this list. */
 const RISKS: readonly DataLossRisk[] = [undefined, "leader", "disk"];
 
-/** Runs the scenario and returns the metrics that apply to it. */
 export function runComparisonTrial(scenario: ScenarioRun): Trial {
   const { report, latencies, state, leftOut } = runScenario(scenario);
   const { writes, reads, latencyMs, answers, machines } = report;
@@ -89,7 +88,6 @@ function measureClients({ clients, writes: { lostAfterTimeout } }: Report): Tria
   };
 }
 
-/** The measures that only a sharded cluster has. */
 function measureShards({ exposure, answers, machines = {}, healing, moves }: Report): Trial {
   if (exposure === undefined || answers === undefined) return {};
   return {

@@ -76,7 +76,6 @@ export interface Experiment {
   readonly createReporter?: (flags: ExperimentFlags, subject: string | undefined) => ExperimentReporter;
 }
 
-/** Collects the metric `name` from every trial that has it. */
 export function collectMetric(trials: readonly Trial[], name: string): readonly number[] {
   return trials.flatMap((trial) => {
     const value = trial[name];

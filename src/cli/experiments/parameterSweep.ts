@@ -19,7 +19,6 @@ const FORBIDDEN_OPTIONS: ReadonlyMap<string, string> = new Map([
   ["version", "it identifies the file format"],
 ]);
 
-/** Parses `text` as JSON, falling back to `fallback`. */
 function jsonOr<Value>(text: string, fallback: () => Value): Value {
   try {
     return JSON.parse(text);

@@ -15,7 +15,6 @@ const MAX_LINES = 1_000_000;
 const LOG_PREFIX = /\bjepsen\.[\w.-]{1,60}:?[ \t]+(?:-[ \t]+)?(?=\d+[ \t]+:)/;
 const TABLE_PREFIX = /^[ \t]*(?=\d+[ \t]+(?::|invoke|ok|fail|info))/im;
 
-/** True if some line of `text` is an operation. */
 export function hasOperationLines(text: string): boolean {
   return LOG_PREFIX.test(text) || TABLE_PREFIX.test(text);
 }

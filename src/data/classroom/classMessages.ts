@@ -14,7 +14,6 @@ import { PHONE_SEARCHES } from "./phoneSearches.ts";
 /** Enough for one answer per replica of the largest cluster, plus "nobody". */
 const MAX_ANSWERS = 51;
 
-/** Index into a question's answers. */
 const answerIndex = z.int().check(z.minimum(0), z.maximum(MAX_ANSWERS - 1));
 
 /** Identifies a question within one lecture. The server stores votes by id, so they survive reopening the question. */

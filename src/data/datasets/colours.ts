@@ -80,7 +80,6 @@ export function embedColour(colour: string): EmbeddingResult {
   return parsed.ok ? { ok: true, vector: vectorOf(oklabOfHex(parsed.hex)) } : parsed;
 }
 
-/** The colour of an embedding; the inverse of {@link embedColour}. */
 export function colourOfEmbedding(values: Float32Array): Oklab {
   const [lightness = 0, a = 0, b = 0, constant = 1] = values;
   const scale = colourConstant / (constant === 0 ? 1 : constant);

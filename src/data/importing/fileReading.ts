@@ -50,7 +50,6 @@ export type ReadFileInWorker = (
   onProgress: (progress: number) => void,
 ) => FileReading;
 
-/** The result for a file that could not be read, with a sentence about the reason `cause`. */
 export function unreadableFileResult(name: string, cause: unknown): DataFileResult {
   const message = `${name} cannot be read: ${errorMessage(cause)}`;
   return { ok: false, problem: { message } };

@@ -63,7 +63,6 @@ export function createPausedRunContent(inputs: RunInputs, at: Micros, speed = 1)
   };
 }
 
-/** The point at which a lesson was left. */
 export interface SavedLessonProgress {
   /** Position of the scene in the lesson, from 0. */
   readonly at: number;

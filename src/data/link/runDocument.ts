@@ -159,7 +159,6 @@ function decodePuzzle(savedFields: z.infer<typeof savedPuzzle>): Puzzle | undefi
   return puzzle && { ...puzzle, friend: savedFields.friend };
 }
 
-/** The JSON text of the document for `content`, as a link or an autosave contains it. */
 export function serializeRunDocument(content: RunContent): string {
   const { inputs, moment, speed, isPlaying, lesson, panel, view, neighbours, branch: name, branches } = content;
   const { furthestAt, lessonDefinition, scene, parentLesson, puzzle } = content;

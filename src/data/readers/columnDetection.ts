@@ -300,7 +300,6 @@ function rejectNoVectors({ sheet, columns }: SheetSurvey): never {
   );
 }
 
-/** Decides on the table with the vectors, and on its columns. */
 export function decideColumns(allSurveys: readonly SheetSurvey[], choices: VectorReadOptions): ColumnDecision {
   const { idColumn, vectorColumns, queries = false, dimension } = choices;
   const idsOf = (survey: SheetSurvey): IdChoice => {

@@ -386,7 +386,6 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
     : { ...idChoice, texts };
 }
 
-/** The decision on the columns by the rules of the model version in `choices`. */
 export function decideLegacyColumns(surveys: readonly SheetSurvey[], choices: VectorReadOptions): ColumnDecision {
   const { vectorColumns } = choices;
   const model = rulesOf(choices);

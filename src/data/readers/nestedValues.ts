@@ -5,7 +5,6 @@ export function isRecord(value: unknown): value is object {
   return value instanceof Map || (typeof value === "object" && value?.constructor === Object);
 }
 
-/** True for a list or a record. */
 export function isNested(value: unknown): value is object {
   return Array.isArray(value) || isRecord(value);
 }

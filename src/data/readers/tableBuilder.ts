@@ -44,7 +44,6 @@ interface AcceptedRow {
 const SKIP_REASONS = ["with NaN or an infinity", "without a vector", "of zeros", "with a duplicate id"] as const;
 const [NON_FINITE, NO_VECTOR, ZEROS, REPEAT] = SKIP_REASONS;
 
-/** Number of rows between two reports of progress. */
 export const PROGRESS_INTERVAL_ROWS = 500;
 /** Numbers up to this size, and down to its inverse, have squares that a float64 can hold and add up. */
 const MAX_SAFE_MAGNITUDE = 1e140;

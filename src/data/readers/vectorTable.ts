@@ -85,7 +85,6 @@ export class VectorFileError extends Error {
   }
 }
 
-/** Throws a {@link VectorFileError} with a message for the user. */
 export function rejectFile(message: string, details: Omit<ReadProblem, "message"> = {}): never {
   throw new VectorFileError({ message, ...details });
 }

@@ -149,7 +149,6 @@ export function runToScenario(
   };
 }
 
-/** Returns the time of the last command, or `endTime` if that is later. */
 export function latestCommandTime(commands: readonly Pick<TimedCommand, "at">[], endTime: Micros): Micros {
   return commands.reduce((end, { at }) => maxTime(end, at), endTime);
 }
@@ -163,7 +162,6 @@ export function inputsDigest({ config, commands }: Pick<RunInputs, "config" | "c
   return hashText(hash);
 }
 
-/** The inputs of the run in a checked file, including actions after its end. */
 export function scenarioToInputs(file: ScenarioFile): ScenarioResult<Pick<RunInputs, "config" | "commands">> {
   const times = (file.actions ?? []).map(({ at }) => ({ at: at === undefined ? ZERO : parseDuration(at) }));
   return compileScenario(

@@ -125,7 +125,6 @@ function viewOf({ view, actions = [] }: ScenarioFile): Scenario["view"] {
 /** Caps the time of the first action, so that by default the app opens no later than 5 s into the run. */
 const MAX_FIRST_ACTION_TIME = seconds(6.5);
 
-/** Makes the run of a checked file. */
 export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides = {}): ScenarioResult<Scenario> {
   const missingData = findMissingDataFile(file);
   if (missingData !== undefined)

@@ -9,7 +9,6 @@ interface VersionRead {
   readonly itemId: string;
   readonly version: Version;
   readonly askedAt: Micros;
-  /** The replica that gave the answer. */
   readonly answeredBy: ReplicaId;
 }
 

@@ -10,7 +10,6 @@ import { LogMatching } from "./logMatching.ts";
 import type { LogView, Observation } from "./observation.ts";
 import { StateMachineSafety } from "./stateMachineSafety.ts";
 
-/** New checkers of the five safety properties of Raft. */
 export function createRaftCheckers(): readonly Checker[] {
   return [
     new ElectionSafety(),

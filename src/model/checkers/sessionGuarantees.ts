@@ -11,7 +11,6 @@ import { compareVersions, type Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 
-/** A read that broke one of these guarantees. */
 export interface SessionViolation {
   readonly name: Extract<VerdictName, "ReadYourWrites" | "MonotonicReads" | "FreshReads">;
   /** When the read began. The violation counts if the guarantee applied at that time. */
@@ -37,7 +36,6 @@ function newerVersion(a: Version | undefined, b: Version): Version {
   return a === undefined || compareVersions(b, a) > 0 ? b : a;
 }
 
-/** A text that identifies a client and an item together. */
 export function sessionKey(client: ClientId, id: string): string {
   return `${client} ${id}`;
 }
@@ -71,7 +69,6 @@ export class SessionChecker {
     return this.openReads.get(requestId);
   }
 
-  /** Forgets a read that its client gave up. */
   abandonRequest(requestId: RequestId): void {
     this.openReads.delete(requestId);
   }

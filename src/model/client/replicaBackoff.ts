@@ -5,7 +5,6 @@ import { addTime, type Micros, micros, seconds, ZERO } from "../../base/units.ts
 import type { RunConfig } from "../protocol/config/config.ts";
 import { rotatesAllRequests } from "../protocol/config/effectiveConfig.ts";
 
-/** A client's backoff state for one replica. */
 export interface ReplicaBackoff {
   /** When the backoff ends, or when the replica last replied. */
   until: Micros;
@@ -34,7 +33,6 @@ export function ensureKnownReplica(backoffs: ReplicaBackoff[], id: ReplicaId): v
   while (backoffs.length < id) backoffs.push({ until: ZERO, silences: 0, isVoter: false, isDown: false });
 }
 
-/** Records the voters that an answer has named. */
 export function recordVoters(backoffs: ReplicaBackoff[], voters: readonly ReplicaId[]): void {
   for (const id of voters) ensureKnownReplica(backoffs, id);
   for (const [slot, replica] of backoffs.entries()) replica.isVoter = voters.includes(replicaId(slot + 1));
@@ -79,7 +77,6 @@ export function recordRefusal(backoffs: readonly ReplicaBackoff[], id: ReplicaId
   assertDefined(backoffs[slotOf(id)], "a replica that was asked").until = addTime(at, BACKOFF_AFTER_REFUSAL);
 }
 
-/** Records an answer of the replica `id`. */
 export function recordAnswer(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
   const replica = assertDefined(backoffs[slotOf(id)], "a replica that answered");
   replica.until = at;

@@ -87,7 +87,6 @@ function createPools(contents: readonly PoolContent[]): readonly ItemPool[] {
   });
 }
 
-/** The workload at the start of a run. */
 export function createWorkload(seed: number, config: WorkloadConfig, contents: readonly PoolContent[]): Workload {
   // Caches know a data set's catalogue by its identity, so a single one is not copied.
   const catalogue = contents.map(({ items }) => items).reduce((merged, items) => merged.concat(items));
@@ -202,7 +201,6 @@ function rotationIndex({ series, pools }: Workload, { kind, totalCount }: Series
   return dealing === "each" ? totalCount : series.reduce((sum, otherSeries) => sum + otherSeries.totalCount, 0);
 }
 
-/** Removes the next operation from the workload and returns it. */
 export function takeNextOperation(workload: Workload, config: WorkloadConfig): ScheduledRequest {
   const series = nextSeries(workload);
   const at = series.dueAt;

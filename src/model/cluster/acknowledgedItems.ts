@@ -31,7 +31,6 @@ function positionOf(catalogue: readonly CatalogueItem[], id: string): number | u
   return positionById.get(id);
 }
 
-/** Records that a client has heard that its write is acknowledged. */
 export function recordAcknowledged(items: AcknowledgedItems, { id, kind }: WriteOperation, version: Version): void {
   const { itemsById } = items;
   items.last = version;

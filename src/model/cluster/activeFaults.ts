@@ -34,7 +34,6 @@ function isEndedBy({ fault }: ActiveFault, command: Fault): boolean {
   return command.kind === repair?.kind || alsoEndedBy.includes(command.kind);
 }
 
-/** True if `activeFault` is a fault of the same kind on the same target as `fault`. */
 function isSameFault({ fault: activeFault }: ActiveFault, fault: Fault): boolean {
   return activeFault.kind === fault.kind && targetOf(activeFault) === targetOf(fault);
 }

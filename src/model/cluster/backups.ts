@@ -87,7 +87,6 @@ export function validateRestore(state: World, { to, replayLog, only }: RestoreCo
   return problem("replayLog", "The log no longer reaches back to that backup. Restore it without log replay.");
 }
 
-/** What a valid restore reads. */
 export function findRestoreSource(state: World, { to = NEVER, replayLog }: RestoreCommand): RestoreSource {
   const backup = assertDefined(findBackup(state, to), "a backup to restore");
   if (!replayLog) return { backup, replayedEntries: undefined };

@@ -181,7 +181,6 @@ function feedChange(hash: HashState, change: DiskChange): void {
   }
 }
 
-/** Feeds one effect of a replica's step into a hash. */
 export function feedEffect(hash: HashState, effect: Effect): void {
   switch (effect.kind) {
     case "send":

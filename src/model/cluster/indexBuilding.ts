@@ -35,12 +35,10 @@ function replicasOf({ clusters }: Run): readonly AnyReplica[] {
   return clusters.flatMap(({ replicas }) => [...replicas.values()]);
 }
 
-/** Progress of all indexes of `run` together, as a number of insertions. */
 export function indexesProgress(run: Run): IndexProgress {
   return totalProgress(replicasOf(run).map((replica) => indexProgress(replica)));
 }
 
-/** The progress of several indexes as one. */
 export function totalProgress(parts: readonly IndexProgress[]): IndexProgress {
   const sum = (select: (part: IndexProgress) => number) => parts.reduce((total, part) => total + select(part), 0);
   return { done: sum(({ done }) => done), total: sum(({ total }) => total) };

@@ -21,7 +21,6 @@ export function copyOfLeaderlessDisk(disk: LeaderlessDisk | undefined): Leaderle
   return disk && { ...disk, versions: new Map(disk.versions), unsynced: [] };
 }
 
-/** True for a change that only disks in a leaderless cluster have. */
 export function isLeaderlessDiskChange(change: DiskChange): change is DiskChange & LeaderlessDiskChange {
   return change.kind === "versions" || change.kind === "letters";
 }

@@ -39,7 +39,6 @@ export const TRANSFER_RETRY_DELAY = seconds(2);
 /** After these attempts, a rolling restart times out and says so. */
 const MAX_TRANSFER_RETRIES = 10;
 
-/** The result of one operator poll. */
 interface PollResult {
   readonly stopRequests: readonly LifecycleRequest[];
   /** A command that the operator gives now. */

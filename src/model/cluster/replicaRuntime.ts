@@ -23,7 +23,6 @@ import { observeState, statusOf } from "../replica/status.ts";
 import { raft } from "../replica/step.ts";
 import { dueTimer, nextTimerAt } from "../replica/timerScheduling.ts";
 
-/** The state of a running replica, in a cluster with or without a leader. */
 export type AnyReplica = ReplicaState | LeaderlessState;
 
 /** True for a replica of a leader-based cluster. It has a log and terms. */
@@ -45,7 +44,6 @@ interface ReplicaRuntime {
   /** Processes one input at time `at`, or makes it wait. Changes `state` in place and returns the effects. */
   accept(state: AnyReplica, input: ReplicaInput, at: Micros): readonly Effect[];
   nextTimerAt(state: AnyReplica): Micros;
-  /** The input that the replica gets when its next timer fires. */
   dueTimer(state: AnyReplica): ReplicaInput;
   /** The state that the checkers inspect after a step. */
   observe(state: AnyReplica): ObservedState;

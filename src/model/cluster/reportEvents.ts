@@ -32,7 +32,6 @@ function emit(state: ClusterState, at: Micros, event: Unnumbered<ClusterEvent>):
   monitor?.fact(numberedEvent, state);
 }
 
-/** Records a fact about the cluster as a whole. */
 export function reportWorldEvent(state: ClusterState, at: Micros, fact: WorldEvent): void {
   emit(state, at, { source: "world", fact });
 }
@@ -52,7 +51,6 @@ export function reportObserverEvent(
   return event;
 }
 
-/** Records a fact that a replica reports about itself. */
 export function reportReplicaEvent(state: ClusterState, at: Micros, replicaId: ReplicaId, fact: ReplicaEvent): void {
   const { counters } = state;
   if (fact.kind === "becameLeader") counters.leaderChanges += 1;
@@ -102,7 +100,6 @@ function recordClient(state: ClusterState, fact: ClientEvent): void {
   }
 }
 
-/** Records a fact that a client reports. */
 export function reportClientEvent(state: ClusterState, at: Micros, clientId: ClientId, fact: ClientEvent): void {
   recordClient(state, fact);
   emit(state, at, { source: "client", clientId, fact });

@@ -73,7 +73,6 @@ export class ChronicleIndex {
     return messageId === undefined ? undefined : this.#messages.get(messageId);
   }
 
-  /** True if the event `a` happened before the event `b`. */
   isBefore(a: ChronicleEvent, b: ChronicleEvent): boolean {
     return (this.#indexById.get(a.id) ?? 0) < (this.#indexById.get(b.id) ?? 0);
   }

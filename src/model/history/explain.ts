@@ -21,7 +21,6 @@ import { isLeaderlessChronicle } from "./leaderlessItemHistory.ts";
 
 /** Maximum depth of an explanation. A longer chain is too hard to follow. */
 const MAX_DEPTH = 12;
-/** Maximum number of steps in one explanation. */
 const MAX_STEPS = 60;
 
 class ExplanationBuilder {

@@ -165,7 +165,6 @@ function searchReasons({ event, responders: who, cluster }: Answer): readonly Ex
   ];
 }
 
-/** Reasons for the answer that a client received in `receiveEvent`. */
 export function leaderlessAnswerReasons(
   history: ChronicleIndex,
   receiveEvent: ChronicleEvent,

@@ -134,7 +134,6 @@ export function replicatedStep(
   };
 }
 
-/** Steps that explain why an acknowledged write is lost in a leaderless cluster. */
 export function explainLeaderlessLoss(
   history: ChronicleIndex,
   event: ChronicleEvent,

@@ -24,7 +24,6 @@ import { isLeaderlessChronicle } from "./leaderlessItemHistory.ts";
 
 type UnappliedQuestion = Extract<WhyQuestion, { readonly kind: "unapplied" }>;
 
-/** True if `message` carries the log entry with this term and index. */
 function carriesEntry(message: ChronicleMessage, { term, logIndex }: Version): boolean {
   const entries = contentOf(message, "appendEntries")?.entries ?? [];
   return entries.some(([entryTerm, index]) => entryTerm === term && index === logIndex);
@@ -217,7 +216,6 @@ function explainMissingReply(
   return inFlightMessage === undefined ? [] : [underWayStep(inFlightMessage)];
 }
 
-/** Explains why the replica `from` has not confirmed a write to the leader. */
 function explainMissingConfirmation(
   history: ChronicleIndex,
   leader: ReplicaId,

@@ -28,7 +28,6 @@ export function includesVersion(versions: readonly Version[], version: Version):
   return versions.some((candidate) => isSameWrite(candidate, version));
 }
 
-/** True if the chronicle comes from a leaderless cluster. */
 export function isLeaderlessChronicle({ chronicle }: ChronicleIndex): boolean {
   const { initialStates, events } = chronicle;
   const withState =

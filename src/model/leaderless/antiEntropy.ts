@@ -125,7 +125,6 @@ function isMissingLocally({ state }: StepContext, id: string, version: HeldVersi
   return versions.every((stored) => compareVersions(stored.version, version) !== 0);
 }
 
-/** Sends another replica all versions of the items that it asks for. */
 export function handleSendVersions(context: StepContext, from: ReplicaId, { ids }: SendVersions): void {
   sendVersions(
     context,

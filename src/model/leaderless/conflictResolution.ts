@@ -8,7 +8,6 @@ import type { ConflictRule, SeenWrites, StoredVersion } from "../protocol/leader
 /** Maximum number of versions of one item on a replica; the oldest are dropped first. */
 export const MAX_VERSIONS = 16;
 
-/** Maximum number of entries in a write's causal context. */
 const MAX_CONTEXT_ENTRIES = 64;
 
 function contextIncludes(causalContext: readonly SeenWrites[], { coordinator, life, count }: Stamp): boolean {

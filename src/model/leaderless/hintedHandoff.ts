@@ -90,7 +90,6 @@ export function handleHintsAcknowledged(context: StepContext, from: ReplicaId, o
   report(context, { kind: "lettersHandedOver", to: from, letters: deliveredHints.length });
 }
 
-/** Drops expired hints. */
 export function dropOldHints(context: StepContext): void {
   const { state, at } = context;
   const { hintWindow = DEFAULT_HINT_WINDOW, tombstoneGrace } = leaderlessConfigOf(state.config);

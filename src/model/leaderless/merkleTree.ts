@@ -14,7 +14,6 @@ function hashOfId(id: string): HashState {
   return hash;
 }
 
-/** The index of the leaf to which the item `id` belongs. */
 export function leafOf(id: string): number {
   return hashOfId(id).high & (LEAVES - 1);
 }
@@ -43,7 +42,6 @@ export function buildMerkleTree(snapshot: Snapshot): number[] {
   return leaves.slice();
 }
 
-/** The indexes of the leaves in which the two trees differ. */
 export function differingLeaves(localLeaves: readonly number[], remoteLeaves: readonly number[]): readonly number[] {
   return localLeaves.flatMap((leaf, index) => (leaf === remoteLeaves[index] ? [] : [index]));
 }

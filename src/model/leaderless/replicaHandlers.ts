@@ -46,7 +46,6 @@ export function searchLocally({ state }: StepContext, query: Embedding, k: numbe
   return searchStore(state, query, k).map(({ item: { id, version }, score }) => ({ id: itemIdOf(id), score, version }));
 }
 
-/** Answers a coordinator that asks for the items nearest to `query`. */
 export function handleAskNearest(context: StepContext, from: ReplicaId, { operation, query, k }: AskNearest): void {
   const neighbours = searchLocally(context, query, k);
   send(context, from, { kind: "heldNearest", operation, neighbours });

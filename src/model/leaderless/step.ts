@@ -251,17 +251,14 @@ function streamingStatus({ fetchesFor: change, fetches }: LeaderlessState): Pick
   return { fetched: { change, from, fractionDone: Math.max(0, ...fetches.map(({ range }) => range)) / RANGES } };
 }
 
-/** Time at which the next timer of a leaderless replica fires. */
 export function nextLeaderlessTimerAt(state: LeaderlessState): Micros {
   return nextTimerBefore(state, dueAt(state));
 }
 
-/** The input that a replica in a leaderless cluster gets when its next timer fires. */
 export function leaderlessTimer(state: LeaderlessState): ReplicaInput {
   return machineTimer(state, dueAt(state)) ?? TIMER_INPUTS.upkeep;
 }
 
-/** The public state of a replica in a leaderless cluster. */
 export function leaderlessStatus(state: LeaderlessState): ReplicaStatus {
   const { store, role, currentTerm, commitIndex, lastApplied, inbox, conditions } = state;
   return {

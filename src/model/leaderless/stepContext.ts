@@ -13,24 +13,20 @@ import { MAX_VERSIONS, mergeVersion } from "./conflictResolution.ts";
 import type { LeaderlessState, OpenOperation } from "./state.ts";
 import { getVersions, setVersions } from "./versionStore.ts";
 
-/** One step of a replica in progress. */
 export interface StepContext {
   readonly state: LeaderlessState;
   readonly at: Micros;
   readonly effects: { push(effect: Effect): void };
 }
 
-/** Adds a message to the effects of the step. */
 export function send({ effects }: StepContext, to: Address, message: Message): void {
   effects.push({ kind: "send", to, message });
 }
 
-/** Adds a fact for the observers to the effects of the step. */
 export function report({ effects }: StepContext, event: ReplicaEvent): void {
   effects.push({ kind: "report", event });
 }
 
-/** Sends a client the answer to the request of an operation. */
 export function reply(context: StepContext, { client: to, requestId }: OpenOperation, answer: ClientAnswer): void {
   const configuration = context.state.config.peers?.configuration;
   send(context, to, { kind: "clientReply", requestId, answer, ...(configuration && { configuration }) });
@@ -70,7 +66,6 @@ export function storeVersions(context: StepContext, versions: readonly StoredVer
   }
 }
 
-/** Adds the hints in `added` and removes the hints in `removedHints`, in memory and on disk. */
 export function changeHints(
   { state, effects }: StepContext,
   added: readonly Hint[],

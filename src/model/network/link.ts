@@ -31,7 +31,6 @@ interface Transmission {
   readonly copyArrivesAt: Micros | undefined;
 }
 
-/** A link on which nothing was sent yet. */
 export function createLink(seed: number, from: Address, to: Address): Link {
   return {
     from,

@@ -26,7 +26,6 @@ export function summarizeLatencies(values: readonly number[]): Latency {
 /** Many values in a short form: pairs of a value, rounded to three digits, and its count, the smallest value first. */
 export type Histogram = readonly number[];
 
-/** Puts values into the short form of a {@link Histogram}. */
 export function toHistogram(values: readonly number[]): Histogram {
   const countByValue = new Map<number, number>();
   for (const value of values) {

@@ -35,7 +35,6 @@ export type ComparedSettings = Pick<
   "mode" | "writeQuorum" | "readQuorum" | "readPolicy" | "stalenessBound" | "controller"
 >;
 
-/** The settings of `cluster` that a comparison varies. */
 export function comparedSettingsOf(cluster: ClusterConfig): ComparedSettings {
   const { mode, writeQuorum, readQuorum, readPolicy, stalenessBound, controller } = cluster;
   return { mode, writeQuorum, readQuorum, readPolicy, stalenessBound, ...(controller && { controller }) };
@@ -51,7 +50,6 @@ export function settingsForEveryMode(cluster: ClusterConfig): readonly ComparedS
   return [...columns.filter(hasController), { ...settings, mode: "quorum", writeQuorum, controller: undefined }];
 }
 
-/** True for a command that changes a setting by which the columns of a comparison differ. */
 export function changesComparedSetting({ command }: TimedCommand): boolean {
   const { kind } = command.kind === "leftOut" ? command.step : command;
   return kind === "setMode" || kind === "setQuorum" || kind === "setPolicy";

@@ -61,7 +61,6 @@ export interface MembershipFrame {
 export interface RandomFaultsFrame {
   readonly plan: RandomFaultPlan;
   readonly nextAt: Micros;
-  /** Number of faults so far. */
   readonly faultCount: number;
 }
 
@@ -270,7 +269,6 @@ export interface RunExtent {
   readonly scriptEnd?: Micros | undefined;
 }
 
-/** The point at which two branches of a run separate. */
 export interface BranchPoint {
   /** For each shard, the sequence number of the last event that both branches share. */
   readonly sharedSequences: readonly number[];

@@ -23,7 +23,6 @@ export interface RecallSample {
   readonly recall: readonly number[];
 }
 
-/** One finished write, for the chart of latencies. */
 export interface WriteSample {
   readonly at: Micros;
   readonly latency: Micros;

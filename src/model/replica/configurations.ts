@@ -5,7 +5,6 @@ import { type Configuration, initialMembers, type Members } from "../protocol/me
 import type { Disk, Entry } from "../protocol/replication/log.ts";
 import type { Log } from "./log.ts";
 
-/** A replica's knowledge of the members of its group. */
 export interface MembershipKnowledge {
   readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts" | "controller">;
   /** The configuration at the snapshot's end and those in the log, the oldest first. */
@@ -15,7 +14,6 @@ export interface MembershipKnowledge {
   readonly committedConfiguration: Version | undefined;
 }
 
-/** The configurations among these entries. */
 export function configurationsIn(entries: readonly Entry[]): readonly Configuration[] {
   const configurations: Configuration[] = [];
   for (const { term, index, operation } of entries) {

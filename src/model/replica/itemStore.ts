@@ -85,7 +85,6 @@ function itemDigest(item: Item): HashState {
   return hash;
 }
 
-/** A new store with the items of a snapshot. */
 export function createItemStore(snapshot: Snapshot): ItemStore {
   const items = new Map<string, Item>();
   const digest: HashState = { low: 0, high: 0 };
@@ -132,7 +131,6 @@ export function itemOf(entry: Entry): Item | undefined {
   return item;
 }
 
-/** Applies the next entry of the log to the store. */
 export function applyEntry(store: ItemStore, entry: Entry): void {
   if (!isWrite(entry.operation)) {
     store.undo.push({ id: undefined, previous: undefined });

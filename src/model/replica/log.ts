@@ -52,7 +52,6 @@ export function termAt(log: Log, index: number): Term | undefined {
 /** The empty list of entries that all heartbeats share. */
 const NO_ENTRIES: readonly Entry[] = [];
 
-/** At most `limit` entries, from index `from` on. */
 export function entriesFrom(log: Log, from: number, limit: number): readonly Entry[] {
   const start = from - log.snapshot.lastIncludedIndex - 1;
   if (start >= log.entries.length) return NO_ENTRIES;

@@ -66,6 +66,5 @@ export interface ReplicaProgram<State extends MachineState> {
   markAllSynced(state: State): void;
   /** Begins the sync of a step's writes, which the disk receives at time `doneAt`. */
   beginSync(state: State, effects: readonly Effect[], at: Micros, doneAt: Micros): SyncEffects;
-  /** Called when the oldest sync has ended. */
   endSync(state: State): void;
 }

@@ -12,7 +12,6 @@ import { createJournal, type Journal, rewriteJournal } from "../vector/hnswInser
 import type { ScoredItem } from "../vector/topK.ts";
 import type { ItemStore } from "./itemStore.ts";
 
-/** The parts of a replica that a search needs. */
 interface Searcher {
   readonly id: ReplicaId;
   readonly config: ClusterConfig;

@@ -84,7 +84,6 @@ function timer<State extends MachineState>(
   return count === 0 ? effects : [{ kind: "report", event: { kind: "readsExpired", count } }, ...effects];
 }
 
-/** The part of a cluster's configuration that determines how long work takes. */
 type Costs = SearchCosts & Pick<ClusterConfig, "processingCost">;
 
 /** Virtual time that the replica `id` needs to process a message. */

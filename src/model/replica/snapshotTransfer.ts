@@ -25,7 +25,6 @@ export function usesPipelinedSnapshots({ copying, replicaCount }: ClusterConfig,
   return copying === "pipelined" || id > replicaCount;
 }
 
-/** Starts to send a follower a snapshot. */
 export function offerSnapshot(context: StepContext, follower: FollowerProgress, snapshot: Snapshot): void {
   follower.state = "snapshot";
   follower.transfer = { snapshot, received: 0, sent: 0, sentAt: context.at, window: CHUNKS_AT_ONCE.first };

@@ -20,7 +20,6 @@ export interface StepContext {
   readonly effects: Pick<EffectBuffer, "push">;
 }
 
-/** Adds a message from this replica to the effects of the step. */
 export function send(context: StepContext, to: Address, message: Message): void {
   const { state, effects } = context;
   const outgoing = state.configurations.length === 0 ? message : withMembership(state, message);
@@ -52,7 +51,6 @@ function withMembership(state: ReplicaState, message: Message): Message {
   return configuration === undefined ? message : withFields(message, { configuration });
 }
 
-/** Adds an event for the observers of the run to the effects of the step. */
 export function report(context: StepContext, event: ReplicaEvent): void {
   context.effects.push({ kind: "report", event });
 }

@@ -180,7 +180,6 @@ export function mergeShardLatencies(
   return latencies;
 }
 
-/** The report on a sharded cluster in its current state. */
 export function buildShardedReport(
   sharded: ShardedCluster,
   shards: readonly MeasuredShard[],

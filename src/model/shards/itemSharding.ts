@@ -10,7 +10,6 @@ import type { ShardedConfig } from "./lazyFactory.ts";
 
 /** Everything that determines an item's shard. It never changes during a run. */
 export interface ShardingScheme {
-  /** Number of shards. */
   readonly count: number;
   /** The shards' k-means centroids; undefined when sharding by hash. */
   readonly regions?: ShardCentroids;

@@ -140,7 +140,6 @@ function runKMeans(catalogue: readonly CatalogueItem[], count: number, seed: num
 /** Cached clusterings. Catalogues are immutable, so runs with the same seed and shard count share a result. */
 const centroidCache = new WeakMap<readonly CatalogueItem[], LruCache<string, ShardCentroids>>();
 
-/** Clusters a data set's items into `count` shards. */
 export function computeCentroids(catalogue: readonly CatalogueItem[], count: number, seed: number): ShardCentroids {
   return getCacheFor(centroidCache, catalogue).get(`${count} ${seed}`, () => runKMeans(catalogue, count, seed));
 }

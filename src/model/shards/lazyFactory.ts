@@ -17,7 +17,6 @@ export function hasShards(config: RunConfig): config is ShardedConfig {
   return config.shards !== undefined;
 }
 
-/** Creates sharded runs. */
 interface ShardedRunFactory {
   /** Makes a run before its first event. */
   begin(config: ShardedConfig, dataset: DatasetContent): Run;

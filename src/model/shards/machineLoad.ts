@@ -34,7 +34,6 @@ export interface Processor {
   readonly load: { readonly arrivedAt: Micros; readonly beganAt: Micros; readonly busyUntil: Micros }[];
 }
 
-/** The processor of a machine that starts at time `at`. */
 export function createProcessor(at: Micros): Processor {
   return {
     busyUntil: ZERO,

@@ -35,7 +35,6 @@ export function createMachine(id: MachineId, at: Micros): ShardedMachine {
   return { id, processor, isUp: true, isLeaving: false, conditions: HEALTHY, pausedUntil: ZERO, lyingFor: undefined };
 }
 
-/** The part of a sharded cluster's state that is about its machines. */
 export interface MachinesState {
   config: ShardedConfig;
   readonly now: Micros;
@@ -85,7 +84,6 @@ export function isPaused({ conditions, pausedUntil }: ShardedMachine, now: Micro
   return conditions.paused && pausedUntil > now;
 }
 
-/** True if `table` places any replica on this machine. */
 export function hostsReplicas(table: PlacementTable, id: MachineId): boolean {
   return table.some((hosts) => hosts.includes(id));
 }

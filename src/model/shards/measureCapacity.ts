@@ -9,7 +9,6 @@ import { DEFAULT_SHARDS } from "../protocol/shards/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import { ShardedRun } from "./shardedRun.ts";
 
-/** Maximum number of writes per second that a measurement asks for. */
 const MAX_WRITES_PER_SECOND = 5_000;
 
 /** The virtual times at which the measurement begins and ends. In the first second, the queues are still filling. */

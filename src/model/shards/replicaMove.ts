@@ -63,7 +63,6 @@ export function reportMove(sharded: ShardedWorld, { shard, replica, from, to }: 
   sharded.onMove?.(event);
 }
 
-/** Starts moving a replica to another machine. */
 export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard" | "replica" | "from" | "to">): void {
   const { state, clusters } = sharded;
   const { shard, replica, from, to } = route;
@@ -142,7 +141,6 @@ function canTransfer(state: ShardedState, { from, to }: Move): boolean {
   return canReach(state, from, to) && !isAway(from) && !isAway(to);
 }
 
-/** Makes a move wait, and schedules its next check. */
 function scheduleCheck({ now }: ShardedState, move: Move): readonly LifecycleRequest[] {
   const checkDelay = maxTime(POLL_INTERVAL, micros(Math.floor(timeBetween(move.waitsFrom, now) / 8)));
   move.nextAt = addTime(now, minTime(checkDelay, MAX_POLL_INTERVAL));

@@ -24,7 +24,6 @@ export interface RoutingState {
   readonly loadReports: Map<number, LoadReport>;
 }
 
-/** The state that replica selection depends on. */
 interface RoutingContext {
   readonly state: {
     readonly config: ShardedConfig;
@@ -77,7 +76,6 @@ function responsiveReplicas(
   });
 }
 
-/** The number of the client's open requests at each machine. */
 function countOpenByMachine({ state: { router, table } }: RoutingContext, client: ClientId): Map<MachineId, number> {
   const openByMachine = new Map<MachineId, number>();
   for (const question of router.openRequests) {

@@ -23,7 +23,6 @@ import { recordSearchStart } from "./shardedRequests.ts";
 import { pinItemToShard, shardsForRequest, surveyShards } from "./shardSelection.ts";
 import type { ShardedWorld } from "./state.ts";
 
-/** A sharded cluster that can send requests to its shards. */
 export interface DispatchWorld extends ShardedWorld {
   readonly checksAnswers: boolean;
 }

@@ -28,7 +28,6 @@ import { leaderMachinesOf } from "./machineTargets.ts";
 import { countWriteLosses } from "./restartOutcome.ts";
 import type { RollingRestartState, ShardedState, ShardedWorld } from "./state.ts";
 
-/** Validates a command that starts or cancels a rolling restart. */
 export function validateRollingRestart({ restarts }: ShardedState, { kind }: Command): CommandProblem | undefined {
   if (kind === "restartAll") return restarts && problem("lasts", "A rolling restart is already in progress.");
   return kind === "cancelOrder" && restarts === undefined

@@ -10,7 +10,6 @@ import { shardsByDistance } from "./kMeansSharding.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import type { ShardSurvey } from "./scatterGather.ts";
 
-/** The parts of a sharded cluster that determine which shards are asked. */
 export interface ShardSelectionState {
   readonly state: { readonly config: ShardedConfig; readonly pinnedShards: Map<string, number> };
   readonly scheme: ShardingScheme;

@@ -11,7 +11,6 @@ import type { ShardedCluster } from "./shardedCluster.ts";
 
 /** A measurement of a whole sharded cluster, for a question of a lesson. */
 interface ShardedGauge extends Gauge {
-  /** Called with every merged answer. */
   readonly onAnswer?: (answer: MergedAnswer) => void;
   /** For each shard, the measurement from which this one is computed; undefined if there are none. */
   readonly parts?: readonly ObservingGauge[];

@@ -40,7 +40,6 @@ import type { OmissionState } from "./omittedShards.ts";
 import { createRouting, type RoutingState } from "./replicaSelection.ts";
 import { createRouter, type RouterState } from "./scatterGather.ts";
 
-/** A replica's move to another machine. */
 export interface Move {
   readonly shard: number;
   readonly replica: ReplicaId;
@@ -81,7 +80,6 @@ export interface LeaderContacts {
   silentVoters: readonly ReplicaId[];
 }
 
-/** The state of failure detection and replica replacement. */
 interface HealingState {
   /** When the shards are next polled; {@link NEVER} without healing. */
   nextAt: Micros;
@@ -92,11 +90,9 @@ interface HealingState {
   readonly rebuilt: RebuildEvent[];
   /** A fingerprint of the missing replicas and replacements at the last poll. A change triggers rebalancing. */
   damage: string;
-  /** The time at which each added machine joined. */
   readonly joinedAt: Map<MachineId, Micros>;
 }
 
-/** A rolling restart in progress. */
 export interface RollingRestartState {
   readonly plan: RestartPlan;
   readonly startedAt: Micros;
@@ -183,12 +179,10 @@ export interface ShardedState extends OmissionState {
   readonly savedAt: readonly Micros[][];
 }
 
-/** A sharded cluster with its clusters, one for each shard. */
 export interface ShardedWorld {
   readonly state: ShardedState;
   readonly clusters: readonly ClusterState[];
   readonly scheme: ShardingScheme;
-  /** Called with every event of a move. */
   readonly onMove?: ((event: MoveEvent) => void) | undefined;
   /** Called for each progress event of a replica's replacement. */
   readonly onRebuild?: ((event: RebuildEvent) => void) | undefined;

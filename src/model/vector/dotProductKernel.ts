@@ -110,7 +110,6 @@ export function scalarKernel(): Kernel {
 /** The function that makes kernels in this thread. */
 let kernelFactory: KernelFactory = scalarKernel;
 
-/** Sets the function that makes all further kernels of this thread. */
 export function installKernels(factory: KernelFactory): void {
   kernelFactory = factory;
 }

@@ -101,7 +101,6 @@ export class HnswGraph {
     return this.#rows.bytes + this.#links.bytes + 4 * this.#stepNumbers + BYTES_EACH * this.#insertions.length;
   }
 
-  /** The insertion that made `node`. */
   insertion(node: number): Insertion {
     return assertDefined(this.#insertions[node], "an insertion of the graph");
   }
@@ -115,7 +114,6 @@ export class HnswGraph {
     return sizes;
   }
 
-  /** The nodes that `node` links to in `layer`. */
   neighbours(node: number, layer: number): readonly number[] {
     return layer > this.#links.levelOf(node) ? [] : Array.from(this.#links.linksOf(node, layer));
   }
@@ -367,7 +365,6 @@ export class HnswGraph {
 
   // The next methods are algorithm 5 of the paper: K-NN-SEARCH.
 
-  /** True if `node` is the newest node of its item. */
   isNewest(node: number): boolean {
     return this.#newest.get(this.insertion(node).item.id) === node;
   }

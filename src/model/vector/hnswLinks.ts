@@ -18,7 +18,6 @@ export class HnswLinks {
     this.#m = m;
   }
 
-  /** Number of nodes in the graph. */
   get size(): number {
     return this.#size;
   }
@@ -33,7 +32,6 @@ export class HnswLinks {
     return this.#numbers;
   }
 
-  /** Maximum number of links that a node has in `layer`. */
   width(layer: number): number {
     return layer === 0 ? 2 * this.#m : this.#m;
   }
@@ -68,7 +66,6 @@ export class HnswLinks {
     return node;
   }
 
-  /** Replaces the links of `node` in `layer` by `nodes`. */
   write(node: number, layer: number, nodes: Int32Array): void {
     const offset = this.offsetOf(node, layer);
     if (node !== this.#size - 1) this.#saveForUndo(offset, 1 + Math.max(nodes.length, this.#numbers[offset] ?? 0));

@@ -42,7 +42,6 @@ export class NodeHeap {
     this.#scores[index] = score;
   }
 
-  /** Removes the node on top. */
   pop(): void {
     this.#size -= 1;
     const size = this.#size;

@@ -66,7 +66,6 @@ export class RowQuantizer {
     return this.#errors;
   }
 
-  /** Makes space for the scales and errors of `rows` rows. */
   reserve(rows: number): void {
     const [scales, errors] = [this.#scales, this.#errors];
     this.#scales = new Float32Array(rows);

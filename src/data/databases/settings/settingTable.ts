@@ -231,7 +231,6 @@ export function listMappedOptions(group: SettingGroup, config: MappedConfig): re
   return [...listRows(group).flatMap(({ options }) => options), ...derivedNames];
 }
 
-/** A duration for a scenario file. */
 export function durationOfMillis(milliseconds: number): string {
   return serializeDuration(millis(milliseconds));
 }

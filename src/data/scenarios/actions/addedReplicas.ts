@@ -7,7 +7,6 @@ import type { ScenarioStep } from "./requestActions.ts";
 
 /** An upper bound, because membership requests complete or fail only at run time. */
 export interface MembershipBound {
-  /** Maximum number of replicas that the run may have had. */
   readonly maxReplicas: number;
   /** True once the voters may have changed. */
   readonly mayHaveChanged: boolean;
@@ -43,7 +42,6 @@ function firstRunTime({ at, every }: ActionFile): number {
   return firstTime === undefined ? Number.POSITIVE_INFINITY : parseDuration(firstTime);
 }
 
-/** The highest numbers that replicas can have in the run of a file. */
 export interface HighestReplica {
   readonly ever: number;
   /** The highest replica number when the action runs. */

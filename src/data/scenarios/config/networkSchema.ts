@@ -134,7 +134,6 @@ export const qualityShape = {
 
 const quality = objectCodec(qualityShape);
 
-/** The quality `base` of a link, changed by the values that a file gives. */
 export function overrideLinkQuality(base: LinkQuality, overrides: Decoded<typeof quality>): LinkQuality {
   const { latency, loss, duplication, reordering, bandwidth = base.bandwidth ?? 0 } = overrides;
   // Latencies for kinds of messages stay, unless the file gives a new latency for all messages.

@@ -6,7 +6,6 @@ import { findNotSimulated, findRow, listRows } from "../../databases/settings/se
 import { suggestWord } from "../validation/didYouMean.ts";
 import { NODES, nameOption } from "./nodeCount.ts";
 
-/** The presets whose database has this setting, whether or not it is simulated. */
 function findPresetsWithSetting(name: string): readonly Preset[] {
   return PRESETS.filter(({ database: { settings } }) => findRow(settings, name) ?? findNotSimulated(settings, name));
 }

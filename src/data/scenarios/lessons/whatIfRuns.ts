@@ -22,7 +22,6 @@ export function measuringScenes({ results }: WhatIfQuestion, from: Micros, endTi
   ];
 }
 
-/** Formats the value at index `valueIndex`, with its unit. */
 export function formatWhatIfValue({ values, unit }: WhatIfParameter, valueIndex: number | undefined): string {
   return `${values[valueIndex ?? 0]} ${unit}`.trim();
 }

@@ -15,7 +15,6 @@ function mayConfigureDatabase(text: string): boolean {
   );
 }
 
-/** Parses and checks the text of a scenario file. */
 export function parseScenarioText(text: string): ParsedWithWarnings<ScenarioFile> {
   const json = parseLenientJson(text);
   const checkResult = json.ok ? checkScenario(json.value) : json;

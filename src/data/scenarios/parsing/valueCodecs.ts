@@ -177,7 +177,6 @@ export const machine = defineCodec(name(/^m[1-9][0-9]?$/, 'must be a machine suc
 
 export const shard = defineCodec(name(/^[A-Z]{1,2}$/, 'must be a shard such as "A"'), shardNamed, shardName);
 
-/** A replication mode. */
 export const mode = defineCodec(
   oneOf(["async", "quorum", "sync", "leaderless"]),
   (text): ReplicationMode => (text === "async" ? "asynchronous" : text === "sync" ? "synchronous" : text),

@@ -18,7 +18,6 @@ export function problemAt(path: JsonPath, message: string, value?: unknown): Sce
   return { path, message, value };
 }
 
-/** The first problem that `check` finds in a list. */
 export function findFirstProblem<Item>(
   items: readonly Item[],
   check: (item: Item, index: number) => ScenarioProblem | undefined,

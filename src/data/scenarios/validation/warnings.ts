@@ -18,7 +18,6 @@ import type { ScenarioFile } from "../schema.ts";
 import { formatScenarioProblem, problemAt, VALUE_PLACEHOLDER } from "./scenarioProblem.ts";
 import { warnAboutUnusedOptions } from "./unusedOptions.ts";
 
-/** The commands of a scenario, and the time at which its run ends. */
 interface CompiledCommands {
   readonly config: RunConfig;
   readonly commands: readonly TimedCommand[];

@@ -114,7 +114,6 @@ function versionsOf(snapshot: Snapshot): (id: string) => Version | undefined {
   return (id) => versions.get(id);
 }
 
-/** Updates the guarantees and the checkers after a command. */
 export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, command: Command): void {
   if (command.kind === "promote" && cluster.controller === undefined) {
     const reason = `${nameOf(command.replicaId)} was promoted without an election`;
@@ -140,7 +139,6 @@ export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, com
   }
 }
 
-/** Updates the guarantees after a command or a replica move has changed the settings. */
 export function updateAfterSettings(verdicts: Verdicts, cluster: ClusterView): void {
   if (verdicts.leaderless !== undefined) recordQuorums(verdicts.leaderless, currentClusterConfig(cluster));
   const stability = verdicts.statuses.get("LeaderStability");
@@ -159,7 +157,6 @@ export function checkClocks(verdicts: Verdicts, cluster: ClusterView): void {
   updateGuarantees(verdicts, cluster, cluster.now);
 }
 
-/** Updates the checkers after a replica has been started. */
 export function updateAfterStart(verdicts: Verdicts, cluster: ClusterView): void {
   if (verdicts.leaderless === undefined) recordHealth(cluster, verdicts.health);
   withdrawIfLeaseIsStretched(verdicts, cluster);

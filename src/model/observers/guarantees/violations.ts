@@ -314,7 +314,6 @@ export function checkDeleted(context: CheckContext, cluster: ClusterView, at: Mi
   reportResurrection(context, cluster, at, write);
 }
 
-/** Reports a deleted item that is there again. */
 export function reportResurrection(
   context: CheckContext,
   cluster: ClusterView,

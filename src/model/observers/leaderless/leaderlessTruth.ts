@@ -82,7 +82,6 @@ export function recordStoredWrite(
   writes.set(id, itemWrites);
 }
 
-/** Records that the tombstone of the item `id` has expired on a disk. */
 export function recordTombstoneExpiry({ writes }: LeaderlessTruth, id: string): void {
   for (const write of writes.get(id) ?? []) write.isForgotten ||= write.item === undefined;
 }
@@ -240,7 +239,6 @@ export function findReplacingVersion(
 
 const initialIdsCache = new WeakMap<Snapshot, ReadonlySet<string>>();
 
-/** True if `id` is an item of the initial data. */
 export function isInitialItem(snapshot: Snapshot, id: string): boolean {
   let ids = initialIdsCache.get(snapshot);
   if (ids === undefined) {
@@ -334,7 +332,6 @@ export function isResurrected(
   });
 }
 
-/** Ids of all items that were written. */
 export function itemsWritten({ writes }: LeaderlessTruth): readonly string[] {
   return [...writes.keys()];
 }

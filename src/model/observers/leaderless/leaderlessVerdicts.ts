@@ -156,7 +156,6 @@ export function explainLongAbsence({ awaySince }: LeaderlessChecks, cluster: Clu
   return furthest === undefined ? "" : `${nameOf(furthest)} was away for longer than tombstones are kept`;
 }
 
-/** Remembers the highest stamp among the versions that a disk holds. */
 export function recordStamps(checks: LeaderlessChecks, storedVersions: readonly StoredVersion[]): void {
   for (const { version } of storedVersions) {
     if (version.stamp !== undefined) checks.highestStamp = maxTime(checks.highestStamp, version.stamp.at);
@@ -208,7 +207,6 @@ export function recordLeaderlessRead(
   }
 }
 
-/** Notes an acknowledged write of a client. */
 export function recordLeaderlessWrite(
   checks: LeaderlessChecks,
   { leaderless }: GroundTruth,
@@ -220,7 +218,6 @@ export function recordLeaderlessWrite(
   recordRegionWrite(checks.regions, client, id, requiredWrite);
 }
 
-/** Forgets a read that its client gave up. */
 export function recordAbandonedRead({ sessions, regions }: LeaderlessChecks, requestId: RequestId): void {
   for (const { openReads } of [sessions, ...regions.map((region) => region.sessions)]) openReads.delete(requestId);
 }
@@ -241,7 +238,6 @@ export function checkLeaderlessAnswer(
   ];
 }
 
-/** Restarts the convergence deadline after a command or a write at `at`. */
 export function restartConvergenceDeadline(checks: LeaderlessChecks, at: Micros): void {
   checks.undisturbedSince = maxTime(checks.undisturbedSince, at);
   checks.isReported = false;

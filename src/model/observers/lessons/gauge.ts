@@ -9,13 +9,11 @@ export interface Gauge {
   now?(): number;
 }
 
-/** The span of virtual time that a gauge covers. */
 export interface GaugeSpan {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-/** A gauge, and the observer through which it gets the run's events. */
 export interface ObservingGauge extends Gauge {
   readonly observer: Observer;
 }

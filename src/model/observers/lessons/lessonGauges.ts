@@ -32,7 +32,6 @@ import {
   timeOfSearch,
 } from "./searchGauges.ts";
 
-/** The measure that a gauge is made for, and its span. */
 export interface GaugeRequest {
   readonly measure: Measure;
   readonly span: GaugeSpan;
@@ -40,7 +39,6 @@ export interface GaugeRequest {
 
 type WriteAcknowledgedEvent = Extract<ClientEvent, { kind: "writeAcknowledged" }>;
 
-/** An observer that calls `callback` for every write acknowledged within the span. */
 function onAcknowledged(
   { from, to }: GaugeSpan,
   callback: (acknowledgement: WriteAcknowledgedEvent, client: ClientId, at: Micros) => void,

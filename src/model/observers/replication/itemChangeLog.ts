@@ -4,7 +4,6 @@
  */
 import type { Item } from "../../protocol/item.ts";
 
-/** Maximum number of changes that are remembered. */
 const MAX_CHANGES = 4_096;
 
 /** An item before and after a change; both undefined if a delete found no item. */

@@ -70,7 +70,6 @@ export function queueDepthOf(leader: Member | undefined, member: Member): number
   return Math.max(0, lastLogIndex(leader.disk) - matchIndex);
 }
 
-/** How far a replica is behind. */
 export interface LagAndQueue {
   /** Age of the oldest entry or version that the replica lacks. */
   readonly lag: Micros;

@@ -67,7 +67,6 @@ export class RunLatencies {
     }
   }
 
-  /** Notes the time for which a client has waited for a search of several shards. */
   recordSearch(latency: Micros): void {
     this.#atClient.search.push(toMillis(latency));
   }

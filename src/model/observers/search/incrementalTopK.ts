@@ -22,7 +22,6 @@ export class FixedQueries {
     for (const [index, { values }] of queries.entries()) this.#numbers.set(values, this.#stride * (index + 1));
   }
 
-  /** The score of an embedding for each query. */
   scoresOf(embedding: Embedding): Float32Array {
     const cached = this.#scores.get(embedding);
     if (cached !== undefined) return cached;

@@ -34,7 +34,6 @@ export type OwnReadsState = Map<ClientId, OwnReads>;
 /** Number of own writes that are remembered for each client. A client looks only for something recent. */
 const MAX_OWN_WRITES = 64;
 
-/** Versions that an answer shows of one item. */
 export interface ShownItem {
   readonly id: string;
   /** Several versions if they conflict; none if the answer does not show the item. */

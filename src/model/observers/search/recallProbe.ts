@@ -262,7 +262,6 @@ export function takeRecall(outbox: Outbox, truth: GroundTruth, cluster: ClusterV
   }
 }
 
-/** Number of queries in the probe of `state`. */
 export function probeQueries({ workload }: ClusterView): number {
   return queriesFor(workload.catalogue).count;
 }

@@ -3,7 +3,6 @@
 import { formatCount as countWords, formatList } from "../../../base/formatText.ts";
 import { nameOf, replicaId } from "../../../base/ids.ts";
 
-/** The losses that a sentence is about. */
 interface LossSummary {
   readonly count: number;
   /** Id of the item that the last of the writes removed; undefined if it removed none. */
@@ -12,7 +11,6 @@ interface LossSummary {
   readonly holders: ReadonlySet<number>;
   /** True if some writes are already lost; false if all of them are still waiting to be rolled back. */
   readonly isOver: boolean;
-  /** Number of replicas in the cluster. */
   readonly replicas: number;
 }
 

@@ -53,7 +53,6 @@ export function countLosses(monitor: LossCounter, lostWrites: WriteTally): void 
   monitor.lostTally = addTallies(monitor.lostTally, lostWrites);
 }
 
-/** Counts and reports the acknowledged writes that are now lost. */
 export function recordLostWrites(
   monitor: LossCounter,
   cluster: ClusterView,

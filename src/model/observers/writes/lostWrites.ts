@@ -129,7 +129,6 @@ export function createLossLookup(cluster: ClusterView, truth: GroundTruth): Loss
   };
 }
 
-/** The lost and doomed writes of a cluster. */
 export function computeLosses(
   cluster: ClusterView,
   tracking: LossTracking,

@@ -50,7 +50,6 @@ function findLastKept(term: Term, ranges: readonly IntegerRange[], isKept: Versi
   return low;
 }
 
-/** Counts the settled writes that fail the test. */
 export function countSettledUnless(settledWrites: SettledWrites, isKept: VersionTest): number {
   let count = 0;
   for (const [term, ranges] of settledWrites) {

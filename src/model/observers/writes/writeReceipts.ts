@@ -27,7 +27,6 @@ export interface ReceiptRecord {
   readonly rolledBack: Set<ReplicaId>;
 }
 
-/** Adds the receipt of a `write` that a client is about to send. */
 export function openReceipt(receipts: ReceiptRecord[], write: UserWrite): void {
   receipts.push({ write, isLost: false, redirects: 0, version: undefined, latency: undefined, rolledBack: new Set() });
   if (receipts.length > MAX_USER_WRITES) receipts.shift();
@@ -68,7 +67,6 @@ export function recordRestoreOutcomes(
   }
 }
 
-/** Marks the receipt of a lost write, if there is one. */
 export function recordLoss(receipts: readonly ReceiptRecord[], requestId: RequestId): void {
   const receipt = receiptOf(receipts, requestId);
   if (receipt !== undefined) receipt.isLost = true;

@@ -33,7 +33,6 @@ function isControllerPart(address: Address): boolean {
   return address === CONTROLLER || isControllerMember(address);
 }
 
-/** True for a command that means nothing in a cluster without a controller. */
 export function concernsOnlyController({ command }: TimedCommand): boolean {
   const step = command.kind === "leftOut" ? command.step : command;
   if (step.kind === "partition") return step.groups.flat().length > 0 && step.groups.flat().every(isControllerPart);

@@ -110,7 +110,6 @@ export function defaultRun(seed: number): RunConfig {
   return { seed, cluster: DEFAULT_CLUSTER, network: DEFAULT_NETWORK, workload: DEFAULT_WORKLOAD };
 }
 
-/** Configuration of the page's first run with the seed `seed`. */
 export function firstPageRun(seed: number): RunConfig {
   return { ...defaultRun(seed), workload: { ...DEFAULT_WORKLOAD, embedding: DEFAULT_EMBEDDING } };
 }

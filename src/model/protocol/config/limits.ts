@@ -1,7 +1,6 @@
 /** Limits of the values that the user can set, for forms, commands and scenario files alike. */
 import { type Micros, micros, millis, seconds, toMillis, toSeconds, ZERO } from "../../../base/units.ts";
 
-/** The smallest and the largest value that is accepted. */
 export interface Limit<Value extends number = number> {
   readonly min: Value;
   readonly max: Value;

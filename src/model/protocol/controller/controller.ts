@@ -188,7 +188,6 @@ export interface MemberView extends ControllerMember {
 /** The members of a controller that is not separate, or the voters of the metadata. All shards have the same view. */
 export interface ControllerGroupView {
   readonly members: readonly MemberView[];
-  /** The size of a majority. */
   readonly majoritySize: number;
   /** The member that runs the controller. Undefined during an election, and while no member reaches a majority. */
   readonly leader: Address | undefined;

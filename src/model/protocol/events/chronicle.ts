@@ -86,7 +86,6 @@ export interface ChronicleMessage {
   readonly carriedVersions?: readonly HeldVersion[] | undefined;
 }
 
-/** State of one replica at the beginning of a chronicle. */
 export interface InitialReplicaState {
   readonly replicaId: ReplicaId;
   readonly alive: boolean;

@@ -130,7 +130,6 @@ export type ReplicaEvent =
   /** An item had more conflicting versions than a replica keeps, and the oldest was removed. */
   | { readonly kind: "versionDropped"; readonly id: string };
 
-/** A fact that a client reports. */
 export type ClientEvent =
   | {
       readonly kind: "writeAcknowledged";
@@ -283,7 +282,6 @@ export function isKeyEvent({ fact }: ClusterEvent): boolean {
  */
 export const OBSERVER_SEQUENCE_STEP = 1 / 1_048_576;
 
-/** True if the fact with the number `next` directly follows the fact with the number `previous`. */
 export function isNextFact(previous: number, next: number): boolean {
   return next === previous + OBSERVER_SEQUENCE_STEP || next === Math.floor(previous) + 1;
 }

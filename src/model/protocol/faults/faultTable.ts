@@ -76,7 +76,6 @@ export type FaultOf<Kind extends FaultKind> = Extract<FaultCommand, { readonly k
 /** `Omit` that applies to each member of a union separately. */
 type DistributiveOmit<Union, Field extends string> = Union extends unknown ? Omit<Union, Field> : never;
 
-/** A command for one replica, without the replica's id. */
 export type UntargetedCommand = DistributiveOmit<ReplicaCommand, "replicaId">;
 
 export type ProcessStatus = "up" | "down" | "paused";

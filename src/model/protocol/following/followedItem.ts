@@ -178,6 +178,5 @@ export interface FollowedItem {
   readonly hasLaterFault: boolean;
   /** True if Next step has looked ahead from here, and found nothing. */
   readonly isAtEnd?: true;
-  /** The number of steps so far. */
   readonly stepCount: number;
 }

@@ -14,7 +14,6 @@ export function subjectOf(requirement: Requirement): string {
   return "verdict" in requirement ? requirement.verdict : requirement.figure;
 }
 
-/** True if `reading`, a metric's value or a guarantee's violation count, meets the requirement. */
 export function meetsRequirement(requirement: Requirement, reading: number | undefined): boolean {
   if (reading === undefined) return false;
   if ("verdict" in requirement) return reading === 0;

@@ -57,7 +57,6 @@ export const CHECKED_GUARANTEES: Readonly<Record<Protocol, readonly VerdictName[
   ],
 };
 
-/** A one-sentence description of each guarantee. */
 export const GUARANTEE_DESCRIPTIONS: Readonly<Record<VerdictName, string>> = {
   AcknowledgedWritesKept: "No acknowledged write is lost.",
   ElectionSafety: "A term has at most one leader.",

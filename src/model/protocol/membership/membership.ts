@@ -28,7 +28,6 @@ export type MembershipChange = "single" | "joint" | "atOnce";
 /** When a configuration takes effect on a replica: once it is in the log, or once it is known to be committed. */
 export type ConfigTakesEffect = "written" | "committed";
 
-/** A membership change request, as the leader receives it. */
 export interface MembershipRequest {
   readonly kind: "members";
   readonly number: number;
@@ -46,7 +45,6 @@ export interface MembershipRequest {
   readonly handOver: boolean;
 }
 
-/** The options of a rolling restart. */
 export interface RestartPlan {
   /** Time for which each replica is down. */
   readonly lasts: Micros;
@@ -59,7 +57,6 @@ export interface RestartPlan {
   readonly byZone?: true;
 }
 
-/** A request for a rolling restart. */
 export interface RollingRestartRequest {
   readonly kind: "restarts";
   readonly number: number;

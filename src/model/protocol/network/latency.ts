@@ -94,7 +94,6 @@ function shareAbove(model: LatencyModel, limit: number): number {
   }
 }
 
-/** The 99th percentile of the latency. */
 export function p99Latency(model: LatencyModel): Micros {
   let [low, high]: [number, number] = [0, longestLatency(model)];
   while (low < high) {
@@ -128,7 +127,6 @@ export function meanLatency(model: LatencyModel): number {
   }
 }
 
-/** A copy of the distribution with every latency `factor` times as long. */
 export function scaledLatency(model: LatencyModel, factor: number): LatencyModel {
   const scale = (value: Micros) => micros(value * factor);
   switch (model.kind) {

@@ -12,12 +12,10 @@ export type RequestId = number;
 
 const REQUEST_IDS_PER_CLIENT = 0x1_0000_0000;
 
-/** The id of the request with the number `count` of a client. */
 export function requestIdOf(client: ClientId, count: number): RequestId {
   return client * REQUEST_IDS_PER_CLIENT + count;
 }
 
-/** The client that made a request, and the number of the request among all requests of that client. */
 export function partsOfRequest(id: RequestId): { readonly client: ClientId; readonly count: number } {
   const ordinal = Math.floor(id / REQUEST_IDS_PER_CLIENT) - FIRST_CLIENT + 1;
   return { client: clientId(ordinal), count: id % REQUEST_IDS_PER_CLIENT };
@@ -89,7 +87,6 @@ export interface LeaderlessDisk {
   damaged: string | undefined;
 }
 
-/** One change of the disk in a leaderless cluster. */
 export type LeaderlessDiskChange =
   /** Replaces all versions of an item; `held` is empty if the item is forgotten. */
   | { readonly kind: "versions"; readonly id: string; readonly held: readonly StoredVersion[] }
@@ -127,7 +124,6 @@ export type DiskChange = { readonly sync?: { readonly beginsAt: Micros; readonly
 /** The log length at which a replica compacts its log into a snapshot. */
 export const LOG_CAPACITY = 10_000;
 
-/** Number of requests that a snapshot remembers. */
 export const REMEMBERED_REQUESTS = 512;
 
 /** A client that waits for the acknowledgement of an entry. The entry may already be part of the snapshot. */

@@ -40,7 +40,6 @@ export interface FaultConditions {
   readonly excluded?: readonly ReplicaId[];
 }
 
-/** The conditions of a replica without faults. */
 export const HEALTHY: FaultConditions = {
   paused: false,
   slowFactor: 1,

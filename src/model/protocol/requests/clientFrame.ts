@@ -41,7 +41,6 @@ export interface ClientFrame {
    * elsewhere.
    */
   readonly region?: string;
-  /** The replica that the client believes to be the leader. */
   readonly believedLeader: ReplicaId;
   /** The replica that gets the client's next read, unless the read policy requires the leader. */
   readonly readsAt: ReplicaId;

@@ -3,13 +3,11 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ItemPayload } from "../item.ts";
 
-/** Progress of indexes under construction: numbers of insertions. */
 export interface IndexProgress {
   readonly done: number;
   readonly total: number;
 }
 
-/** The size of one replica's index. */
 export interface IndexSize {
   /** The number of live and dead nodes. A dead node holds a replaced or deleted item, and searches only traverse it. */
   readonly liveNodes: number;

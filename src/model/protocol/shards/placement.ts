@@ -19,7 +19,6 @@ import {
 /** The machine of each replica of one shard, by slot; undefined for a removed replica. */
 export type ShardPlacement = readonly (MachineId | undefined)[];
 
-/** The placement of all shards. */
 export type PlacementTable = readonly ShardPlacement[];
 
 /** Throws if there is no such shard. Users' shard numbers are checked before they reach the model. */
@@ -33,7 +32,6 @@ export type FullPlacementTable = readonly (readonly MachineId[])[];
 /** The settings that determine where replicas are placed. */
 export interface PlacementRules extends ShardsConfig {
   readonly seed: number;
-  /** The number of replicas per shard. */
   readonly replicaCount: number;
 }
 
@@ -177,7 +175,6 @@ function pickEligibleMachines(
   });
 }
 
-/** The cluster state that rebalancing takes into account. */
 interface RebalanceContext {
   readonly machines: readonly MachineId[];
   readonly leaderMachines: LeaderMachines;
@@ -384,7 +381,6 @@ export function computeTargetPlacement(rules: PlacementRules, placementState: Pl
   );
 }
 
-/** The number of replicas that must move to get from `before` to `after`. */
 export function countMovedReplicas(before: PlacementTable, after: PlacementTable): number {
   return after.flatMap((hosts, shard) => withoutEmpty(hosts).filter((machine) => !before[shard]?.includes(machine)))
     .length;

@@ -159,7 +159,6 @@ export type MovePhase =
   | "ready" // The disk is copied. The move waits until the shard's other replicas are up and have caught up.
   | "stopped"; // The replica has stopped, and starts on the new machine once the remaining changes arrive.
 
-/** A pending move of a replica to another machine. */
 export interface ReplicaMove {
   readonly shard: number;
   readonly replica: ReplicaId;
@@ -238,7 +237,6 @@ export interface MissedNeighbour {
   readonly why: "silent" | "omitted" | "notAsked" | "missing" | "unsearchable" | "skipped";
 }
 
-/** An item, and the shard to which it belongs. */
 export type ItemInShard = Pick<FoundInShard, "id" | "shard">;
 
 /** One shard in the report on a search, in a sharded cluster that divides items by nearness. */
@@ -314,7 +312,6 @@ export function probeResults(answers: readonly Pick<MergedAnswer, "near">[]): re
   }));
 }
 
-/** Counts of a sharded cluster's searches, by the quality of the answer. */
 export interface ShardedSearchCounts {
   readonly right: number;
   /** Number of searches that every shard answered, but something in the answer was old, deleted or missing. */
