@@ -232,7 +232,7 @@ export class ColumnarReader {
   private readonly uniques: InternedObjects;
   private readonly sequence: (index: number) => object;
 
-  /** `sequence` returns the array or map for the {@link Sequence} that was written as number `at`, from 0. */
+  /** `sequence` returns the array or map for the {@link Sequence} that was written as number `index`, from 0. */
   constructor(pool: ChunkPool, bytes: string, uniques: InternedObjects, sequence: (index: number) => object) {
     this.pool = pool;
     this.uniques = uniques;

@@ -11,7 +11,7 @@ import type { Run } from "./run.ts";
 
 /** Maximum number of insertions into an index that a search makes itself, which take some tens of milliseconds. */
 const MAX_INLINE_INSERTIONS = 500;
-/** One index insertion costs about as much as this many events, so `enough` is called this often per insertion. */
+/** One index insertion costs about as much as this many events, so `shouldPause` is called this often per insertion. */
 const EVENTS_PER_INSERTION = 64;
 
 /** True if an index lacks more insertions than a search may make itself. */

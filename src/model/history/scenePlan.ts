@@ -62,7 +62,7 @@ function collectEventTimes(
 }
 
 /**
- * Returns a function that resolves a scene's time, searching after `behind`. It returns undefined if the event never
+ * Returns a function that resolves a scene's time, searching after `notBefore`. It returns undefined if the event never
  * occurs.
  */
 function createTimeResolver(inputs: RunInputs, dataset: DatasetContent, end: Micros) {

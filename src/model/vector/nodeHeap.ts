@@ -1,6 +1,6 @@
 /** A heap of graph nodes by score, in typed arrays for speed. If scores are equal, the older node is better. */
 
-/** A heap of graph nodes. If `bestFirst` is true, the best node is on top, else the worst node. */
+/** A heap of graph nodes. If `isBestFirst` is true, the best node is on top, else the worst node. */
 export class NodeHeap {
   readonly #isBestFirst: boolean;
   #nodes = new Int32Array(64);

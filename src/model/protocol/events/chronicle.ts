@@ -120,7 +120,7 @@ export interface ChronicleSpan {
   readonly limit: number;
 }
 
-/** A request for an explanation. `reach` overrides how far before `at` to search for causes. */
+/** A request for an explanation. `lookback` overrides how far before `at` to search for causes. */
 export type WhyQuestion = WhySubject & { readonly lookback?: Micros | undefined };
 
 type WhySubject =

@@ -44,7 +44,7 @@ export interface LeaderlessEffects {
 export type Remedy =
   /** All clocks show the true time. */
   | { readonly kind: "rightClocks" }
-  /** The setting `askBeforeWriting`; if `overlap` is true, it helps only if W + R is also above N. */
+  /** The setting `askBeforeWriting`; if `quorumsOverlap` is true, it helps only if W + R is also above N. */
   | { readonly kind: "askBeforeWriting"; readonly quorumsOverlap: boolean }
   /** W + R above the number of replicas that count: every read then reaches a replica that has the write. */
   | { readonly kind: "overlap"; readonly replicas: number }

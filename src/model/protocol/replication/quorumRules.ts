@@ -3,7 +3,7 @@
  * simulated operator ask this module instead of counting replicas themselves.
  *
  * The rules know nothing about faults. The caller passes `reachable`: the running replicas that exchange messages with
- * the replica in question, including that replica. `storing` lists the replicas that would store its writes.
+ * the replica in question, including that replica. `writableReplicas` lists the replicas that would store its writes.
  */
 
 import { majorityOf, type ReplicaId } from "../../../base/ids.ts";
