@@ -189,7 +189,7 @@ it("gives the same qualifications in JSON, in the terminal and in Markdown", asy
 
 describe("the process pool", () => {
   it("reports a job's error from the source tree, and leaves no child process", async () => {
-    const batch = { order: { experiment: "no-such-experiment", flags: {} } };
+    const batch = { spec: { experiment: "no-such-experiment", flags: {} } };
     const program = `import { withProcessPool } from "${new URL("../../src/cli/processPool.ts", import.meta.url)}";
       const job = { kind: "experiment", batch: ${JSON.stringify(batch)} };
       await withProcessPool((pool) => Promise.all(Array.from({ length: pool.capacity + 2 }, () => pool.run(job))))

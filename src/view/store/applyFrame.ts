@@ -227,7 +227,7 @@ export function extractFrameState(before: RunState & ShardSelection, fullFrame: 
 }
 
 function longestLag(samples: readonly LagSample[]): number {
-  return samples.reduce((longest, { lag }) => Math.max(longest, ...lag.filter((one) => !Number.isNaN(one))), 0);
+  return samples.reduce((longest, { lag }) => Math.max(longest, ...lag.filter((value) => !Number.isNaN(value))), 0);
 }
 
 /** The highest numbers of bad answers and failed writes, and the longest lag so far. A new branch starts again from `past`. */

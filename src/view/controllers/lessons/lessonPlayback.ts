@@ -108,7 +108,7 @@ export function isReplayLoading({ loadingScenario }: ViewState): boolean {
 export async function prepareReplay(services: AppServices, load: () => Promise<void>): Promise<void> {
   const { scenario } = services.store.getState();
   if (!hasScenes(scenario) || isLessonLoading(services.store.getState())) return;
-  // A scenario counts as loading only while its `lesson` is a different object from the open lesson.
+  // A scenario counts as loading only while its lesson is another object than the open lesson.
   const replay = { ...scenario, name: scenario.name + SIDE_RUN_SUFFIX, lesson: { ...scenario.lesson } };
   await withLoadingState(services, replay, load);
 }

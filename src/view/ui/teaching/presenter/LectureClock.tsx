@@ -32,17 +32,17 @@ export function ElapsedTime({ startedAt, name }: { readonly startedAt: number; r
 
 /** Shows the lessons in proportion to their planned lengths, with a marker at the current minute. */
 function Timetable({ plan, minute }: { readonly plan: LecturePlan; readonly minute: number }) {
-  const { chapters, whole } = plan;
-  if (chapters.length === 0) return null;
+  const { lessons, whole } = plan;
+  if (lessons.length === 0) return null;
   return (
     <div className="grow-wide relative self-centre">
       <ol className="flex gap-0" aria-label="Lessons">
-        {chapters.map(({ say, until, isOpen }, index) => (
+        {lessons.map(({ say, until, isOpen }, index) => (
           <li
             key={say}
             className="inverts min-w-0 box pad-x-2"
             aria-current={isOpen ? "step" : undefined}
-            style={{ flexGrow: until - (chapters[index - 1]?.until ?? 0) }}
+            style={{ flexGrow: until - (lessons[index - 1]?.until ?? 0) }}
           >
             <span className="bold block">
               <span className="sr-only">Lesson </span>
@@ -70,7 +70,7 @@ export function LectureClock({ lecture }: { readonly lecture: LectureView }) {
   const { began, plan } = lecture;
   const elapsedMs = now - began;
   const behindMs = plan === null ? 0 : elapsedMs - plan.scene * MINUTE_MS;
-  const name = plan === null || plan.chapters.length > 0 ? "Lecture" : "Lesson";
+  const name = plan === null || plan.lessons.length > 0 ? "Lecture" : "Lesson";
   return (
     <header className="gap-4 flex wrap items-baseline whole-row">
       <p className="lecturer-clock bold">

@@ -72,7 +72,7 @@ export function getLectureTiming(
     const { minutes } = progress.lesson.metadata;
     return {
       began: timedLesson?.began ?? began,
-      plan: { scene: endOfScene(progress, minutes), whole: minutes, chapters: [] },
+      plan: { scene: endOfScene(progress, minutes), whole: minutes, lessons: [] },
     };
   }
   const { lessons, current } = timetable;
@@ -87,6 +87,6 @@ export function getLectureTiming(
     current.startMinute - timetableStart.minute + endOfScene(progress, current.endMinute - current.startMinute);
   return {
     began: timetableStart.began,
-    plan: { scene, whole: Math.max(...scheduledLessons.map(({ until }) => until)), chapters: scheduledLessons },
+    plan: { scene, whole: Math.max(...scheduledLessons.map(({ until }) => until)), lessons: scheduledLessons },
   };
 }

@@ -49,7 +49,7 @@ const plan = z.object({
   scene: z.number(),
   whole: z.number(),
   /** The lecture's lessons and their end times. Empty for a single lesson. */
-  chapters: z.array(z.object({ say: z.string(), until: z.number(), isOpen: z.boolean() })),
+  lessons: z.array(z.object({ say: z.string(), until: z.number(), isOpen: z.boolean() })),
 });
 
 /** The view model of a lecture, including the fields that only the lecturer sees. */

@@ -49,7 +49,7 @@ it.each(
       state = open(state, scenario, 500 + planned, at);
       const { began, plan } = timingOf(state);
       expect([began, plan?.whole]).toEqual([500, minutes]);
-      expect(plan?.chapters.map(({ say, isOpen }) => [say, isOpen])).toEqual(
+      expect(plan?.lessons.map(({ say, isOpen }) => [say, isOpen])).toEqual(
         lessons.map((member) => [String(lessonNames.indexOf(member) + 1), member === next]),
       );
       expect(plan?.scene).toBeGreaterThan(planned);
@@ -63,7 +63,7 @@ it.each(
 
 it.each([undefined, "introduction"])("gives a lesson outside the lecture %s its own clock", (name) => {
   const state = open(open(follow(name), lessonNamed("one-write"), 500), lessonNamed("far-copy"), 1_000);
-  expect(timingOf(state)).toMatchObject({ began: 1_000, plan: { whole: 4, chapters: [] } });
+  expect(timingOf(state)).toMatchObject({ began: 1_000, plan: { whole: 4, lessons: [] } });
   expect(getNextLessonName(state)).toBe("other-continent");
   expect(startLectureClocks(state, 2_000)).toBe(state.lecture);
   expect(startLectureClocks({ ...state, scenario: undefined }, 2_000)?.timedLesson).toBeUndefined();
