@@ -42,11 +42,12 @@ async function setWriteQuorumToOne(page: Page): Promise<void> {
 
 /** Resizes the window, and opens or closes the search panel as `?show=all` does in a window of that size. */
 async function resizeWithEverythingShown(page: Page, width: number, height: number): Promise<void> {
+  const close = page.getByRole("button", { name: "Close the panel" });
+  // On a phone, an open panel would collapse the timeline.
+  if (await close.isVisible()) await close.click();
   await page.setViewportSize({ width, height });
   const fits = await page.evaluate((query) => !matchMedia(query).matches, CRAMPED_VIEWPORT);
-  const close = page.getByRole("button", { name: "Close the panel" });
-  if (fits !== (await close.isVisible()))
-    await (fits ? page.getByRole("button", { name: "Search products" }) : close).click();
+  if (fits) await page.getByRole("button", { name: "Search products" }).click();
   await expect(close).toBeVisible({ visible: fits });
   // The pointer or the focus could rest on a button and open its tooltip.
   await page.mouse.move(0, 0);
@@ -423,7 +424,7 @@ test("the layout checker detects each kind of problem", async ({ page }) => {
     <button style="position: absolute; top: 600px; left: 0">Below</button>
     <div style="position: absolute; top: 595px; left: 0; width: 50px; height: 12px">Above</div>
     <div class="card" style="position: absolute; top: 700px; width: 20px"><button>Wide</button></div>`);
-  expect(await findLayoutProblems(page, ".divided", ".chip")).toEqual([
+  expect(await findLayoutProblems(page, ".part", ".chip")).toEqual([
     'cut by frame: frame "a sentence that is much too long"',
     'cut by the window: BUTTON "Away"',
     'out of reach, by the window: BUTTON "Away"',
