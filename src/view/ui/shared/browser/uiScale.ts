@@ -18,13 +18,13 @@ const MIN_VIEWPORT = { width: 360, height: 256 };
  * growing when they would no longer fit.
  */
 export function computeScaleFactors(size: number, width: number, height: number) {
-  const font = size / DEFAULT_FONT_SIZE_PX;
-  const screen = computeScreenScale(width / font, height / font);
+  const text = size / DEFAULT_FONT_SIZE_PX;
+  const screen = computeScreenScale(width / text, height / text);
   const maxScale = Math.max(1, Math.min(width / MIN_VIEWPORT.width, height / MIN_VIEWPORT.height));
-  return { font, screen, pictures: Math.min(font * screen, maxScale) };
+  return { text, screen, pictures: Math.min(text * screen, maxScale) };
 }
 
-/** Keeps `--own`, `--screen` and `--pictures` up to date for `tokens.css`. */
+/** Keeps `--text`, `--screen` and `--pictures` up to date for `tokens.css`. */
 export function installUiScaling(): void {
   const root = document.documentElement;
   const write = () => {

@@ -22,10 +22,10 @@ it.each([
 });
 
 it.each([
-  [16, 1_920, 1_080, { font: 1, screen: 1.4, pictures: 1.4 }],
-  [24, 1_920, 1_080, { font: 1.5, screen: 1, pictures: 1.5 }],
-  [24, 450, 844, { font: 1.5, screen: 1, pictures: 1.25 }],
-  [16, 280, 600, { font: 1, screen: 1, pictures: 1 }],
+  [16, 1_920, 1_080, { text: 1, screen: 1.4, pictures: 1.4 }],
+  [24, 1_920, 1_080, { text: 1.5, screen: 1, pictures: 1.5 }],
+  [24, 450, 844, { text: 1.5, screen: 1, pictures: 1.25 }],
+  [16, 280, 600, { text: 1, screen: 1, pictures: 1 }],
 ])("scales a %i px font in a %i x %i viewport by %j", (size, width, height, factors) => {
   expect(computeScaleFactors(size, width, height)).toEqual(factors);
 });
